@@ -7,7 +7,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { readTextFile } from '../../member/base/text-file.ts';
 import { ruleVersion } from '../contract/shipped-rules.ts';
 import { ruleFiles, ruleTestPaths, shippedScript } from '../lab/data/rule-files.ts';
-import { outputOf } from '../lab/processes/run-program.ts';
+import { runForOutput } from '../lab/processes/run-program.ts';
 import type { Programs } from '../system/programs.ts';
 import { writeWhole } from '../system/write-whole.ts';
 import { refuse, type Output } from './output.ts';
@@ -145,7 +145,7 @@ async function adaptTests(
     const words = [scriptTests, folder, '--current', '--update', '--json'];
     if (name !== null) words.push(`--env=${name}`);
 
-    const ran = await outputOf(words, { only });
+    const ran = await runForOutput(words, { only });
     const where = name === null ? '' : ` in ${name}`;
     if (!ran.ok) return refuse(`the tests could not run${where}: ${ran.error}`, output);
 

@@ -13,7 +13,7 @@ import {
 import { trialResults, type TrialJob } from '../../member/api/trial.ts';
 import { parseJson } from '../../member/base/text-checks.ts';
 import type { Detour } from '../connections/access.ts';
-import { outputOf } from '../lab/processes/run-program.ts';
+import { runForOutput } from '../lab/processes/run-program.ts';
 import { childEnvironment } from '../system/child-environment.ts';
 import type { CallGroup } from './calls/call-group.ts';
 import { HostFailure } from './host-failure.ts';
@@ -76,7 +76,7 @@ export function backtestCalls(
 }
 
 async function answerOf<T>(words: readonly string[], job: BacktestJob | TrialJob, schema: z.ZodType<T>): Promise<T> {
-  const printed = await outputOf(words, job);
+  const printed = await runForOutput(words, job);
   if (!printed.ok) throw new HostFailure('unknown', printed.error);
   const answer: unknown = JSON.parse(printed.value);
   const notice = backtestNotice.safeParse(answer).data;

@@ -75,7 +75,7 @@ async function claim(dir: string, setup: HostSetup, opened: () => OpenedHost | n
 }
 
 async function playScenario(player: ScenarioPlayer, name: string, text: string | null): Promise<Result<void, string>> {
-  const scenario = text === null ? player.find(name) : readScenario(name, text);
+  const scenario = text === null ? player.library.find(name) : readScenario(name, text);
   if (!scenario.ok) return err(typeof scenario.error === 'string' ? scenario.error : scenario.error.message);
   return player.runUnattended(scenario.value, () => undefined);
 }

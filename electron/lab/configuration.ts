@@ -1,4 +1,5 @@
 /** Reads, validates and replaces each lab member's kapacitor.conf. */
+import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { tomlChanges, tomlEntries, tomlEntry } from '../../member/base/toml-text.ts';
 import { explainConfig, optionAt, withOverrides } from '../../member/config/config.ts';
@@ -11,9 +12,9 @@ import { optionsBySection } from '../deploy/server/overrides.ts';
 import { hasSharedTasks } from '../contract/script-sharing.ts';
 import { labFiles, savePlan } from './storage/lab-files.ts';
 import { clientOf, clusterSettingsIn, showPlan, type LabContext } from './lab-context.ts';
-import { failure, type LabError } from './lab-error.ts';
+import { failure, noSuchMember, type LabError } from './lab-error.ts';
 import { lockedValues } from './provisioning/member-config.ts';
-import { planSchema, type Plan, type PlannedMember } from './provisioning/plan.ts';
+import { findMember, planSchema, type Plan, type PlannedMember } from './provisioning/plan.ts';
 import { readEnvironment } from './processes/member-environment.ts';
 import { readMemberConfig } from './processes/member-processes.ts';
 import type { RunningLab } from './running-lab.ts';
@@ -28,19 +29,21 @@ export async function readConfig(
 ): Promise<Result<MemberConfigFile, LabError>> {
   const member = memberNamed(plan, name);
   if (!member.ok) return member;
+
   const file = (await readMemberConfig(plan, name)) ?? '';
   const started = running?.startedWith.get(name) ?? { file, environment: {} };
   const { values } = explainConfig(started.file, started.environment);
+
   return ok({
     file,
     running: started.file,
-    values: withOverrides(values, await overridesOf(plan, member.value)),
+    values: withOverrides(values, await fetchOverrides(plan, member.value)),
     locked: Object.keys(lockedValues(plan, member.value)),
   });
 }
 
 /** Reads the member's configuration overrides. Empty if the member is down or does not allow overrides. */
-async function overridesOf(plan: Plan, member: PlannedMember): Promise<Parameters<typeof withOverrides>[1]> {
+async function fetchOverrides(plan: Plan, member: PlannedMember): Promise<Parameters<typeof withOverrides>[1]> {
   const config = await clientOf(plan, member).send(getConfig, { timeoutMs: 2_000 });
   return config.ok ? optionsBySection(config.value) : {};
 }
@@ -49,17 +52,23 @@ async function overridesOf(plan: Plan, member: PlannedMember): Promise<Parameter
 export async function checkConfig(plan: Plan, name: string, text: string): Promise<Result<ConfigCheck, LabError>> {
   const member = memberNamed(plan, name);
   if (!member.ok) return member;
+
   const environment = readEnvironment(plan, member.value);
   const { problem, values, ...explained } = explainConfig(text, environment.variables);
   const warnings = [...explained.warnings, ...environment.warnings.map((message) => ({ line: null, message }))];
   if (problem !== null) return ok({ problem, warnings: [...warnings] });
+
   for (const [path, needed] of Object.entries(lockedValues(plan, member.value))) {
-    const given = values[path]?.text;
-    if (given === needed) continue;
+    const actual = values[path]?.text;
+    if (actual === needed) continue;
+
     const { section = '', key = path, field } = optionAt(path) ?? {};
-    const [shown, allowed] = field?.secret === true ? ['(a secret)', 'as it was'] : [given, needed];
+    const isSecret = field?.secret === true;
+    const shown = isSecret ? '(a secret)' : actual;
+    const allowed = isSecret ? 'as it was' : needed;
     const place = section === '' ? key : `[${section}] ${key}`;
     const message = `${place} = ${shown}: must be ${allowed}, because the lab sets it`;
+
     return ok({
       problem: { line: tomlEntry(tomlEntries(text), path)?.line ?? null, message },
       warnings: [...warnings],
@@ -90,23 +99,27 @@ export async function applyConfig(
   if (!checked.ok) return checked;
   const { problem } = checked.value;
   if (problem !== null) return failure('invalid-input', problem.message);
+
   const file = labFiles.memberConfig(context.plan.dir, name);
   const old = (await readMemberConfig(context.plan, name)) ?? '';
   await writeWhole(file, text);
-  const isUp = /^(running|frozen)$/.test(context.supervisor.info(name)?.state ?? '');
-  const isSame = running.startedWith.get(name)?.file === text;
+
+  const process = context.supervisor.info(name)?.state;
+  const isUp = process === 'running' || process === 'frozen';
+  const isUnchanged = running.startedWith.get(name)?.file === text;
   const observers = observersOf(context, name);
-  const started = isUp && !isSame ? await restart(running, name, observers) : ok(undefined);
+  const started = isUp && !isUnchanged ? await restart(running, name, observers) : ok(undefined);
   if (started.ok) {
-    await followFiles(context);
+    await copySettingsToPlan(context);
     return ok({ isRunning: isUp });
   }
+
   await writeWhole(file, old);
-  const again = await restart(running, name, observers);
-  const now = again.ok
+  const restarted = await restart(running, name, observers);
+  const outcome = restarted.ok
     ? 'is running with its old file again'
-    : `has its old file back, but still fails: ${again.error}`;
-  return failure('member-failed', `${started.error}; ${name} ${now}`);
+    : `has its old file back, but still fails: ${restarted.error}`;
+  return failure('member-failed', `${started.error}; ${name} ${outcome}`);
 }
 
 async function restart(running: RunningLab, name: string, observers: readonly string[]): Promise<Result<void, string>> {
@@ -116,7 +129,8 @@ async function restart(running: RunningLab, name: string, observers: readonly st
   const from = Date.now();
   const started = await running.startMember(name);
   if (!started.ok) return err(started.error.message);
-  const isBack = await context.store.until(() => isSeen(context, name, observers, from), aliveLimitMs);
+
+  const isBack = await context.store.until(() => hasRejoined(context, name, observers, from), aliveLimitMs);
   return isBack ? ok(undefined) : err(`the other members do not see ${name} alive`);
 }
 
@@ -125,7 +139,7 @@ async function restart(running: RunningLab, name: string, observers: readonly st
  */
 function observersOf(context: LabContext, name: string): readonly string[] {
   return context.store.state.members
-    .filter((member) => member.name !== name && member.process === 'running' && lists(member.views, name))
+    .filter((member) => member.name !== name && member.process === 'running' && listsAsAlive(member.views, name))
     .map((member) => member.name);
 }
 
@@ -133,16 +147,18 @@ function observersOf(context: LabContext, name: string): readonly string[] {
  * Whether the restarted member and each running member in `observers` see each other as alive. It is not enough that
  * the observers see it as alive, because their view may date from before the restart.
  */
-function isSeen(context: LabContext, name: string, observers: readonly string[], from: number): boolean {
+function hasRejoined(context: LabContext, name: string, observers: readonly string[], from: number): boolean {
   const member = memberState(context, name);
   return observers.every((observer) => {
     const other = memberState(context, observer);
     if (other?.process !== 'running') return true;
-    return (member?.seenAt ?? 0) >= from && lists(member?.views ?? [], observer) && lists(other.views, name);
+    return (
+      (member?.seenAt ?? 0) >= from && listsAsAlive(member?.views ?? [], observer) && listsAsAlive(other.views, name)
+    );
   });
 }
 
-function lists(views: readonly { readonly member: string; readonly status: string }[], name: string): boolean {
+function listsAsAlive(views: readonly { readonly member: string; readonly status: string }[], name: string): boolean {
   return views.some(({ member, status }) => member === name && status === 'alive');
 }
 
@@ -150,27 +166,32 @@ function lists(views: readonly { readonly member: string; readonly status: strin
  * Copies the options `redundancy`, `delay-per-member` and `share-tasks` from the members' configuration files into the
  * lab's plan, if all members have the same values.
  */
-async function followFiles(context: LabContext): Promise<void> {
+async function copySettingsToPlan(context: LabContext): Promise<void> {
   const { plan } = context;
-  const [found, sharing] = [new Set<string>(), new Set<boolean>()];
+  const ownerSettings = [];
+  const sharing = new Set<boolean>();
+
   for (const member of plan.members) {
     const file = await readMemberConfig(plan, member.name);
-    const environment = readEnvironment(plan, member).variables;
-    const own = clusterSettingsIn(file, environment);
-    if (own === null) return;
-    found.add(JSON.stringify(own));
+    const memberSettings = clusterSettingsIn(file, readEnvironment(plan, member).variables);
+    if (memberSettings === null) return;
+
+    ownerSettings.push(memberSettings);
     sharing.add(hasSharedTasks(file ?? ''));
   }
-  const [owners = '{}'] = found.size === 1 ? found : [];
+
+  const [first] = ownerSettings;
+  const agreed = ownerSettings.every((other) => isDeepStrictEqual(other, first)) ? first : {};
   const settings = sharing.size === 1 ? withTaskSharing(plan.settings, sharing.has(true)) : plan.settings;
-  const next = planSchema.safeParse({ ...plan, ...JSON.parse(owners), settings });
+  const next = planSchema.safeParse({ ...plan, ...agreed, settings });
   if (!next.success || JSON.stringify(next.data) === JSON.stringify(plan)) return;
+
   context.plan = next.data;
   await savePlan(next.data);
   showPlan(context);
 }
 
 function memberNamed(plan: Plan, name: string): Result<PlannedMember, LabError> {
-  const member = plan.members.find((one) => one.name === name);
-  return member === undefined ? failure('not-found', `there is no ${name} in this lab`) : ok(member);
+  const member = findMember(plan, name);
+  return member === undefined ? noSuchMember(name) : ok(member);
 }

@@ -1,16 +1,18 @@
+/** Checks the tasks of a lab that runs another program than the bundled member (`--engine`). */
 import { ok } from '../../member/base/result.ts';
 import { Surveys } from '../connections/surveys.ts';
 import { memberState } from '../watch/member-state.ts';
 import { endpointOf, type LabContext } from './lab-context.ts';
+import { findMember } from './provisioning/plan.ts';
 
-/** The program that `--engine` names may not judge its own tasks, so the lab does that as a connection would. */
+/** That program may not report its tasks' health, so the lab polls it, as a connection to an original does. */
 export function engineSurveys(context: LabContext): Surveys {
   const surveys = new Surveys({
     store: context.store,
     influxAccess: () => ({}),
     cluster: {
       endpoint(name) {
-        const member = context.plan.members.find((one) => one.name === name);
+        const member = findMember(context.plan, name);
         return member === undefined ? null : endpointOf(context.plan, member);
       },
       detourTo: async () => ok(null),
@@ -18,6 +20,7 @@ export function engineSurveys(context: LabContext): Surveys {
       isForeign: (name) => memberState(context, name)?.report === undefined,
     },
   });
+
   surveys.follow(() => null);
   return surveys;
 }

@@ -29,33 +29,51 @@ export async function formCluster({ context, watch, onJoined }: Formation): Prom
   const members = runningMembers(context);
   if (context.plan.engine.kind === 'path') return formForeign(context, members, onJoined);
   if (members.length < 2) return ok(undefined);
-  const state = (member: PlannedMember) => memberState(context, member.name);
-  const founded = members.filter((member) => state(member)?.clusterState === 'initialized');
-  const adderOf = async (member: PlannedMember): Promise<PlannedMember | undefined> => {
-    const { id, clusterId } = state(member) ?? {};
-    const mate = founded.find((other) => state(other)?.clusterId === clusterId);
-    if (mate === undefined)
-      return context.plan.isUnjoined === true || member.joinedAs === id ? undefined : (founded[0] ?? members[0]);
-    const known = await clientOf(context.plan, mate).send(getCluster(['members']), { timeoutMs: 2_000 });
-    const hasMoved =
-      known.ok && known.value.members.some((one) => one.id === id && one.rpc !== `127.0.0.1:${member.rpc}`);
-    return hasMoved ? mate : undefined;
-  };
+
+  const founded = members.filter(({ name }) => memberState(context, name)?.clusterState === 'initialized');
   for (const member of members) {
-    const adder = await adderOf(member);
+    const adder = await chooseAdder(context, member, founded, founded[0] ?? members[0]);
     if (adder === undefined || adder === member) continue;
+
     const added = await addToCluster(context, adder, member);
     if (!added.ok) return err(`${member.name} did not join: ${added.error}`);
     onJoined(member.name);
   }
-  await noteJoined(context, founded);
+  await saveJoined(context, founded);
+
   // The first reading may have begun before the last member joined.
   await watch.readNow();
   await watch.readNow();
+
   const agreed = await context.store.until(() => membersAgree(context, 'own'), agreeLimitMs);
   return agreed
     ? ok(undefined)
     : err(`the members did not agree within ${agreeLimitMs / 1_000} s: ${disagreement(context)}`);
+}
+
+/**
+ * Returns the member that must add this one, or undefined if it needs no adding. `founded` are the members that are in
+ * a cluster already, and `founder` adds those that are in none.
+ */
+async function chooseAdder(
+  context: LabContext,
+  member: PlannedMember,
+  founded: readonly PlannedMember[],
+  founder: PlannedMember | undefined,
+): Promise<PlannedMember | undefined> {
+  const { id, clusterId } = memberState(context, member.name) ?? {};
+  const peer = founded.find(({ name }) => memberState(context, name)?.clusterId === clusterId);
+  if (peer === undefined) {
+    const staysOut = context.plan.isUnjoined === true || member.joinedAs === id;
+    return staysOut ? undefined : founder;
+  }
+
+  const cluster = await clientOf(context.plan, peer).send(getCluster(['members']), { timeoutMs: 2_000 });
+  if (!cluster.ok) return undefined;
+
+  const address = `127.0.0.1:${member.rpc}`;
+  const hasMoved = cluster.value.members.some((listed) => listed.id === id && listed.rpc !== address);
+  return hasMoved ? peer : undefined;
 }
 
 export async function addToCluster(
@@ -64,15 +82,19 @@ export async function addToCluster(
   member: PlannedMember,
 ): Promise<Result<void, string>> {
   const added = await clientOf(context.plan, adder).send(addMember(`127.0.0.1:${member.rpc}`));
-  return added.ok ? ok(await noteJoined(context, [adder, member])) : err(added.error.message);
+  if (!added.ok) return err(added.error.message);
+
+  await saveJoined(context, [adder, member]);
+  return ok(undefined);
 }
 
-async function noteJoined(context: LabContext, joined: readonly PlannedMember[]): Promise<void> {
+async function saveJoined(context: LabContext, joined: readonly PlannedMember[]): Promise<void> {
   const members = context.plan.members.map((member) =>
     joined.some(({ name }) => name === member.name)
       ? { ...member, joinedAs: memberState(context, member.name)?.id ?? undefined }
       : member,
   );
+
   context.plan = { ...context.plan, members };
   await savePlan(context.plan);
 }
@@ -89,6 +111,7 @@ async function formForeign(
   const control = foreignControl(context.plan);
   const [adder, ...others] = members;
   if (control === null || adder === undefined || context.plan.isUnjoined === true) return ok(undefined);
+
   for (const member of others) {
     const added = await run(control, ['member', 'add', `127.0.0.1:${member.rpc}`, '-url', apiOf(adder)]);
     if (!added.ok) return err(`${member.name} did not join: ${added.error}`);

@@ -36,11 +36,11 @@ export class LabActivity {
     const names = [...this.lab.plan.members.map(({ name }) => name), 'influxd'].filter(wants);
     const recent = names.flatMap((name) => this.recentLog(name).map((line) => logLine(name, line)));
     for (const line of recent.sort((a, b) => a.at - b.at)) listener(line);
-    const wanting = (line: LogLine): void => {
+    const filtered = (line: LogLine): void => {
       if (wants(line.member)) listener(line);
     };
-    this.listeners.log.add(wanting);
-    return () => this.listeners.log.delete(wanting);
+    this.listeners.log.add(filtered);
+    return () => this.listeners.log.delete(filtered);
   }
 
   followObservations(listener: (noticed: readonly Noticed[]) => void): () => void {
@@ -59,6 +59,8 @@ export class LabActivity {
     this.lab.store.change({ part: 'scenarios', value });
     this.lab.running?.context.journal.write({ kind: 'scenario', name, result });
   }
+
+  // The running lab calls the following methods, which pass each event on to its listeners.
 
   logged(name: string, line: KeptLine): void {
     const shown = logLine(name, line);

@@ -10,48 +10,56 @@ import { alignMember, compareMembers, type AlignOrder } from './comparison.ts';
 import { applyCommand, applyConfig, checkConfig, readConfig } from './configuration.ts';
 import { failure, type LabError } from './lab-error.ts';
 import type { LabCore } from './lab-core.ts';
+import { SerialQueue } from './serial-queue.ts';
+
+type OwnerSettings = RequestInput<'config.owners'>;
+type OwnerSetting = 'redundancy' | 'delayPerMemberMs';
 
 export class LabConfig {
   private readonly lab: LabCore;
-  private configuring: Promise<unknown> = Promise.resolve();
+  /** Changes run one at a time, so that they never take down several members at once. */
+  private readonly changes = new SerialQueue();
 
   constructor(lab: LabCore) {
     this.lab = lab;
   }
 
   /** Saves these settings and restarts the running members. Members that are down apply them when they next start. */
-  setOwners(wanted: RequestInput<'config.owners'>): Promise<Result<void, LabError>> {
-    const set = this.configuring.then(() => this.restartWith(wanted));
-    this.configuring = Promise.allSettled([set]);
-    return set;
+  setOwners(wanted: OwnerSettings): Promise<Result<void, LabError>> {
+    return this.changes.run(() => this.restartWith(wanted));
   }
 
-  private async restartWith(wanted: RequestInput<'config.owners'>): Promise<Result<void, LabError>> {
-    const keys = (['redundancy', 'delayPerMemberMs'] as const).filter((key) => key in wanted);
-    const textOf = (key: (typeof keys)[number], value = wanted[key]): string =>
-      key === 'redundancy' ? `redundancy ${value}` : `delay-per-member ${value}ms`;
-    if (!this.lab.isUp || keys.some((key) => this.lab.plan[key] !== wanted[key])) {
-      const line = inSequence([
-        'kapacitor-lab down',
-        `kapacitor-lab up ${keys.map((key) => `--${textOf(key)}`).join(' ')}`,
-      ]);
+  private async restartWith(wanted: OwnerSettings): Promise<Result<void, LabError>> {
+    const settings = (['redundancy', 'delayPerMemberMs'] as const).filter((setting) => setting in wanted);
+    const isApplied = this.lab.isUp && settings.every((setting) => this.lab.plan[setting] === wanted[setting]);
+
+    if (!isApplied) {
+      const flags = settings.map((setting) => `--${optionText(setting, wanted[setting])}`);
+      const line = inSequence(['kapacitor-lab down', `kapacitor-lab up ${flags.join(' ')}`]);
       const set = await this.lab.act(line, (running) => running.restartWith({ ...running.context.plan, ...wanted }));
       if (!set.ok) return set;
     }
-    // While the members' settings differ, the largest applies (rule D6).
-    const { members, lab } = this.lab.store.state;
-    for (const key of keys.filter((one) => lab.plan[one] !== wanted[one])) {
-      const holder = members.find(
-        ({ name, process }) =>
-          process === 'running' && this.lab.running?.context.settings.get(name)?.[key] === lab.plan[key],
-      );
-      if (holder !== undefined)
-        return failure(
-          'wrong-state',
-          `${holder.name} has ${textOf(key, lab.plan[key])} in its own configuration, and the largest value applies`,
-        );
+
+    for (const setting of settings) {
+      const problem = this.overruledText(setting, wanted[setting]);
+      if (problem !== null) return failure('wrong-state', problem);
     }
     return ok(undefined);
+  }
+
+  /** While the members' settings differ, the largest applies (rule D6). Names the member that overrules `wanted`. */
+  private overruledText(setting: OwnerSetting, wanted: number | undefined): string | null {
+    const { members, lab } = this.lab.store.state;
+    const inForce = lab.plan[setting];
+    if (inForce === wanted) return null;
+
+    const startedWith = this.lab.running?.context.settings;
+    const holder = members.find(
+      ({ name, process }) => process === 'running' && startedWith?.get(name)?.[setting] === inForce,
+    );
+    if (holder === undefined) return null;
+
+    return `${holder.name} has ${optionText(setting, inForce)} in its own configuration, and the largest value applies`;
   }
 
   read(name: string): Promise<Result<MemberConfigFile, LabError>> {
@@ -62,13 +70,11 @@ export class LabConfig {
     return checkConfig(this.lab.plan, name, text);
   }
 
-  /** Applies one configuration at a time, so that a change never takes down several members at once. */
   apply(name: string, text: string): ReturnType<typeof applyConfig> {
-    const applied = this.configuring.then(async () =>
-      this.lab.act(await applyCommand(this.lab.plan, name, text), (running) => applyConfig(running, name, text)),
-    );
-    this.configuring = Promise.allSettled([applied]);
-    return applied;
+    return this.changes.run(async () => {
+      const line = await applyCommand(this.lab.plan, name, text);
+      return this.lab.act(line, (running) => applyConfig(running, name, text));
+    });
   }
 
   /**
@@ -77,9 +83,7 @@ export class LabConfig {
    */
   measure(order: MeasureOrder): Promise<Result<Measurement, LabError>> {
     const line = measureCommand(order.settings, order.keep);
-    const measured = this.configuring.then(() => this.lab.act(line, (running) => measure(running, order)));
-    this.configuring = Promise.allSettled([measured]);
-    return measured;
+    return this.changes.run(() => this.lab.act(line, (running) => measure(running, order)));
   }
 
   pastMeasurements(): Promise<Measurement[]> {
@@ -104,4 +108,8 @@ export class LabConfig {
       (items) => items.find(({ error }) => error !== null)?.error ?? null,
     );
   }
+}
+
+function optionText(setting: OwnerSetting, value: number | undefined): string {
+  return setting === 'redundancy' ? `redundancy ${value}` : `delay-per-member ${value}ms`;
 }

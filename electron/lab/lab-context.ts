@@ -6,7 +6,7 @@ import { isInboxFault } from '../contract/inbox-faults.ts';
 import { isMemberFault } from '../contract/member-faults.ts';
 import type { Change } from '../contract/notices.ts';
 import type { ActiveFault, Lab as LabState, LabMember, LabPlan, PlanStep } from '../contract/state.ts';
-import type { FaultBook } from './faults/fault-book.ts';
+import type { FaultRegistry } from './faults/fault-registry.ts';
 import type { WatchdogLink } from './processes/watchdog-link.ts';
 import type { Journal } from './storage/journal.ts';
 import type { LabError } from './lab-error.ts';
@@ -24,7 +24,7 @@ export interface LabContext {
   readonly journal: Journal;
   readonly supervisor: Supervisor;
   readonly watchdog: WatchdogLink;
-  readonly faults: FaultBook;
+  readonly faults: FaultRegistry;
   /** The cluster-wide settings that each member was last started with. */
   readonly settings: Map<string, ClusterSettings>;
   plan: Plan;
@@ -35,17 +35,20 @@ type ClusterSettings = Pick<Plan, 'redundancy' | 'delayPerMemberMs'>;
 /** Shows the plan with the settings that are in force: the largest that any member has (rule D6). */
 export function showPlan(context: Pick<LabContext, 'store' | 'plan' | 'settings'>): void {
   const { plan } = context;
-  const all = plan.members.map(({ name }) => ({ ...(context.settings.get(name) ?? plan), name }));
-  const redundancies = all.map(({ redundancy }) => redundancy);
+  const members = plan.members.map(({ name }) => ({ ...(context.settings.get(name) ?? plan), name }));
+
+  // A redundancy of 0 means that all members are owners.
+  const redundancies = members.map(({ redundancy }) => redundancy);
   const redundancy = redundancies.includes(0) ? 0 : Math.max(...redundancies);
-  const delayPerMemberMs = Math.max(...all.map((settings) => settings.delayPerMemberMs));
+  const delayPerMemberMs = Math.max(...members.map((member) => member.delayPerMemberMs));
   const inForce = { redundancy, delayPerMemberMs };
+
   const overruled = (['redundancy', 'delayPerMemberMs'] as const)
     .filter((setting) => inForce[setting] !== plan[setting])
     .map((setting) => ({
       setting,
       chosen: plan[setting],
-      by: all.filter((member) => member[setting] === inForce[setting]).map(({ name }) => name),
+      by: members.filter((member) => member[setting] === inForce[setting]).map(({ name }) => name),
     }));
   updateLab(context, { plan: { ...planShown(plan), ...inForce, ...(overruled.length > 0 && { overruled }) } });
 }
@@ -130,6 +133,7 @@ export function membersAgree(context: LabContext, among: 'all' | 'own' = 'all'):
   });
 }
 
+/** The state of a member that has not been started yet. */
 export function emptyMember(planned: PlannedMember, api: string): LabMember {
   return {
     name: planned.name,
@@ -149,10 +153,12 @@ export function emptyMember(planned: PlannedMember, api: string): LabMember {
   };
 }
 
+/** The plan as the page gets it, without the secret. */
 export function planShown(plan: Plan): LabPlan {
   const { name, dir, members, inboxPort, redundancy, delayPerMemberMs, portNotes } = plan;
   const { data, engine, isSandboxed, redirectsOutsideAlerts } = plan;
   const isBundled = engine.kind === 'bundled';
+
   return {
     name,
     dir,
@@ -171,17 +177,21 @@ export function planShown(plan: Plan): LabPlan {
   };
 }
 
-/** Sends the current faults to the page and the journal. A student must find them without that. */
+/** Sends the current faults to the page and the journal. In an exercise they stay hidden, for the student to find. */
 export function showFaults(context: LabContext): void {
   if (context.store.state.exercise !== undefined) return;
+
   const links = context.faults.linkFaults();
   const faults = context.faults.active();
   const changes: Change[] = [{ part: 'faults', value: faults }];
   context.faults.record(Date.now());
-  const isListed = ({ kind }: ActiveFault): boolean => isInboxFault(kind) || isMemberFault(kind);
-  const listed = faults.filter(isListed);
-  if (JSON.stringify(listed) !== JSON.stringify(context.store.state.faults.filter(isListed)))
-    context.journal.write({ kind: 'inbox', faults: listed });
+
+  // Faults of processes and links have their own kinds of journal entries.
+  const isInInboxEntry = ({ kind }: ActiveFault): boolean => isInboxFault(kind) || isMemberFault(kind);
+  const before = context.store.state.faults.filter(isInInboxEntry);
+  const after = faults.filter(isInInboxEntry);
+  if (JSON.stringify(after) !== JSON.stringify(before)) context.journal.write({ kind: 'inbox', faults: after });
+
   if (JSON.stringify(links) !== JSON.stringify(context.store.state.links)) {
     changes.push({ part: 'links', value: links });
     context.journal.write({ kind: 'links', links });

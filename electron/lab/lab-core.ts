@@ -14,11 +14,11 @@ export interface LabCore {
   readonly running: RunningLab | null;
   /**
    * Runs an action on the lab, and records when it started and how it ended. `line` is the equivalent CLI command.
-   * `faultOf` extracts an error, such as an HTTP error status, from an otherwise successful result.
+   * `errorIn` extracts an error, such as an HTTP error status, from an otherwise successful result.
    */
   act<T>(
     line: string,
     work: (running: RunningLab) => Promise<Result<T, LabError>>,
-    faultOf?: (value: T) => string | null,
+    errorIn?: (value: T) => string | null,
   ): Promise<Result<T, LabError>>;
 }

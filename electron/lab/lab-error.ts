@@ -9,3 +9,7 @@ export interface LabError {
 export function failure(code: ErrorCode, message: string): { readonly ok: false; readonly error: LabError } {
   return { ok: false, error: { code, message } };
 }
+
+export function noSuchMember(name: string): ReturnType<typeof failure> {
+  return failure('not-found', `there is no ${name} in this lab`);
+}

@@ -3,16 +3,19 @@ import { ok, type Result } from '../../member/base/result.ts';
 import type { LeftSubscription } from '../contract/requests.ts';
 import { fetchCommonSetup, type CommonSetup } from './common-setup.ts';
 import { endpointOf } from './lab-context.ts';
-import { failure, type LabError } from './lab-error.ts';
+import { failure, noSuchMember, type LabError } from './lab-error.ts';
+import { addLabMember, removeLabMember } from './membership.ts';
+import { findMember } from './provisioning/plan.ts';
 import { memberOnFreePorts } from './provisioning/port-probe.ts';
 import type { RunningLab } from './running-lab.ts';
 import { type HttpAnswer, type HttpCall, jsonOf } from '../watch/http-call.ts';
 import { memberState } from '../watch/member-state.ts';
 import type { LabCore } from './lab-core.ts';
+import { SerialQueue } from './serial-queue.ts';
 
 export class LabMembers {
   private readonly lab: LabCore;
-  private adding: Promise<unknown> = Promise.resolve();
+  private readonly additions = new SerialQueue();
 
   constructor(lab: LabCore) {
     this.lab = lab;
@@ -20,18 +23,16 @@ export class LabMembers {
 
   /** Adds one member at a time, because a new member's name and ports depend on the existing ones. */
   add(setup: CommonSetup | null = null): Promise<Result<string, LabError>> {
-    const added = this.adding.then(() => this.addNextMember(setup));
-    this.adding = added;
-    return added;
+    return this.additions.run(() => this.addNextMember(setup));
   }
 
   /** Adds a member with what the others agree on. Lessons and exercises teach what a new member lacks, so not there. */
   async addLikeOthers(): Promise<Result<{ name: string; differing: string[] }, LabError>> {
     const { running, store } = this.lab;
     const { scenario, exercise, lab } = store.state;
-    const copies = running !== null && lab.plan.isBundled && scenario === null && exercise === undefined;
+    const copiesSetup = running !== null && lab.plan.isBundled && scenario === null && exercise === undefined;
 
-    const setup = copies ? await fetchCommonSetup(running.context) : ok(null);
+    const setup = copiesSetup ? await fetchCommonSetup(running.context) : ok(null);
     if (!setup.ok) return failure('unreachable', setup.error);
 
     const added = await this.add(setup.value);
@@ -41,22 +42,23 @@ export class LabMembers {
   private async addNextMember(setup: CommonSetup | null): Promise<Result<string, LabError>> {
     const planned = await memberOnFreePorts(this.lab.plan);
     if (!planned.ok) return failure('wrong-state', planned.error);
+
     const { member } = planned.value;
     return this.lab.act(`kapacitorctl member add 127.0.0.1:${member.rpc}`, (running) =>
-      running.addMember(member, setup),
+      addLabMember(running, member, setup),
     );
   }
 
   remove(name: string): Promise<Result<{ left: LeftSubscription | null }, LabError>> {
     return this.lab.act(`kapacitorctl member remove ${memberState(this.lab, name)?.id ?? name}`, (running) =>
-      running.removeMember(name),
+      removeLabMember(running, name),
     );
   }
 
   /** A GET request to a member's HTTP API. The path is relative to `/kapacitor/v1`. */
   async readApi(name: string, path: string): Promise<Result<HttpAnswer, LabError>> {
-    const member = this.lab.plan.members.find((one) => one.name === name);
-    if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
+    const member = findMember(this.lab.plan, name);
+    if (member === undefined) return noSuchMember(name);
     const answer = await endpointOf(this.lab.plan, member).request(path, { timeoutMs: 10_000 });
     return answer.ok ? answer : failure('unreachable', answer.error);
   }
@@ -67,8 +69,8 @@ export class LabMembers {
    */
   async changeApi(name: string, path: string, call: HttpCall, command: string): Promise<Result<HttpAnswer, LabError>> {
     const send = async ({ context: { plan } }: RunningLab): Promise<Result<HttpAnswer, LabError>> => {
-      const member = plan.members.find((one) => one.name === name);
-      if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
+      const member = findMember(plan, name);
+      if (member === undefined) return noSuchMember(name);
       const sent = await endpointOf(plan, member).request(path, { ...call, timeoutMs: 30_000 });
       return sent.ok ? sent : failure('unreachable', sent.error);
     };

@@ -456,7 +456,7 @@ describe('a lab with fake members', () => {
     const added = await Promise.all([lab.members.add(), lab.members.add()]);
     expect(added.map((result) => result.ok && result.value)).toEqual(['kapacitor-4', 'kapacitor-5']);
     const player = new ScenarioPlayer(lab, await bundledScenarios(programs.resources));
-    const failover = present(player.find('failover').value, 'the failover scenario');
+    const failover = present(player.library.find('failover').value, 'the failover scenario');
     expect([player.start(failover), player.start(failover)]).toMatchObject([{ ok: true }, { ok: true }]);
     expect(lab.store.state.scenario).toMatchObject({ name: 'failover', current: 0 });
     await player.leave(true);

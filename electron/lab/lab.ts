@@ -5,7 +5,7 @@
  */
 import { isErrorOf } from '../../member/base/error-words.ts';
 import { ok, type Result } from '../../member/base/result.ts';
-import { keptExercise, type KeptExercise } from './exercise/exercise-file.ts';
+import { readExercise, type SavedExercise } from './exercise/exercise-file.ts';
 import { LabExercise } from './exercise/lab-exercise.ts';
 import { planShown, updateLab } from './lab-context.ts';
 import { dataShown } from './data/lab-data.ts';
@@ -13,7 +13,7 @@ import { failure, type LabError } from './lab-error.ts';
 import { readPlan, rememberLab } from './storage/lab-files.ts';
 import { restoring } from './storage/past.ts';
 import { withoutPorts, type Plan, type PlanOptions } from './provisioning/plan.ts';
-import { soundPlan } from './provisioning/sound-plan.ts';
+import { makeValidPlan } from './provisioning/valid-plan.ts';
 import type { Programs } from '../system/programs.ts';
 import { RunningLab } from './running-lab.ts';
 import { StateStore } from '../watch/state-store.ts';
@@ -44,19 +44,21 @@ export class Lab implements LabCore {
   beforeStop: () => Promise<void> | null = () => null;
   private readonly setup: LabSetup;
   private options: PlanOptions;
-  private current: Plan;
+  /** The plan for the next start. A running lab has its plan in its context. */
+  private nextPlan: Plan;
   private run: RunningLab | null = null;
   private starting: Promise<Result<void, LabError>> | null = null;
   private isCancelled = false;
   private ending: Promise<void> | null = null;
-  private release: Release = () => Promise.resolve();
+  private unlockFolder: Release = () => Promise.resolve();
   private lastCommandAt = 0;
 
-  private constructor(setup: LabSetup, plan: Plan, exercise: KeptExercise | null) {
+  private constructor(setup: LabSetup, plan: Plan, exercise: SavedExercise | null) {
     this.setup = setup;
     this.options = setup.options;
     this.programs = setup.programs;
-    this.current = plan;
+    this.nextPlan = plan;
+
     this.store = new StateStore({
       host: setup.host,
       version: setup.programs.version,
@@ -80,6 +82,7 @@ export class Lab implements LabCore {
       scenario: null,
       commands: [],
     });
+
     this.project = new LabProject(this, setup.programs.scriptFiles);
     this.exercise = exercise && new LabExercise(this, exercise);
   }
@@ -87,14 +90,16 @@ export class Lab implements LabCore {
   static async open(setup: LabSetup): Promise<Result<Lab, string>> {
     const saved = await readPlan(setup.options.dir);
     if (!saved.ok) return saved;
-    const exercise = keptExercise(setup.options.dir);
+
+    const exercise = readExercise(setup.options.dir);
     if (!exercise.ok) return exercise;
-    const plan = await soundPlan(setup.options, saved.value);
+
+    const plan = await makeValidPlan(setup.options, saved.value);
     return plan.ok ? ok(new Lab(setup, plan.value, exercise.value)) : plan;
   }
 
   get plan(): Plan {
-    return this.run?.context.plan ?? this.current;
+    return this.run?.context.plan ?? this.nextPlan;
   }
 
   get running(): RunningLab | null {
@@ -110,23 +115,24 @@ export class Lab implements LabCore {
     if (this.run !== null || this.starting !== null) {
       return failure('wrong-state', 'the lab is running; stop it before you plan it again');
     }
+
     const dir = options.dir ?? this.options.dir;
     const saved = await readPlan(dir);
     if (!saved.ok) return failure('invalid-input', saved.error);
+
     const before = freshPorts && saved.value !== null ? withoutPorts(saved.value) : saved.value;
-    return this.planAfter(before, { ...this.options, ...options });
+    return this.updatePlan(before, { ...this.options, ...options });
   }
 
   /** Resolves once the lab is running. If startup fails, the error says which step failed. */
   async start(): Promise<Result<void, LabError>> {
     if (this.run !== null || this.starting !== null) {
-      return failure(
-        'wrong-state',
-        `the lab is already ${this.starting === null ? this.store.state.lab.status : 'starting'}`,
-      );
+      const status = this.starting === null ? this.store.state.lab.status : 'starting';
+      return failure('wrong-state', `the lab is already ${status}`);
     }
+
     this.isCancelled = false;
-    this.starting = this.startNow().finally(() => (this.starting = null));
+    this.starting = this.lockAndStart().finally(() => (this.starting = null));
     return this.starting;
   }
 
@@ -144,34 +150,44 @@ export class Lab implements LabCore {
       await this.starting;
       return;
     }
+
     const running = this.run;
     if (running === null) return;
+
     this.ending ??= this.endRunning(running);
     await this.ending;
   }
 
-  private async startNow(): Promise<Result<void, LabError>> {
-    const release = await this.claim(this.current.dir);
+  private async lockAndStart(): Promise<Result<void, LabError>> {
+    const release = await this.lockFolder(this.nextPlan.dir);
     if (!release.ok) return release;
-    this.release = release.value;
-    if (this.setup.home !== null) await rememberLab(this.setup.home, this.current.dir);
+    this.unlockFolder = release.value;
+
+    if (this.setup.home !== null) await rememberLab(this.setup.home, this.nextPlan.dir);
     this.store.change(...restoring(await this.activity.past(), this.store.state));
+
     let result = await this.startOnce();
     // Another program may grab a port between checking and binding it. If so, retry with a plan that avoids that port.
-    for (let again = 0; again < portRetries && !result.ok && result.error.code === 'port-taken'; again++)
+    for (let retry = 0; retry < portRetries && !result.ok && result.error.code === 'port-taken'; retry++)
       result = await this.startOnce();
-    if (!result.ok) await this.release();
+
+    if (!result.ok) {
+      await this.unlockFolder();
+      return result;
+    }
+
     // The saved plan has the settings now, and follows later changes to the members' files.
-    else this.options = { ...this.options, settings: undefined };
+    this.options = { ...this.options, settings: undefined };
     return result;
   }
 
   private async startOnce(): Promise<Result<void, LabError>> {
-    const planned = await this.planAfter(this.current, this.options);
+    const planned = await this.updatePlan(this.nextPlan, this.options);
     if (!planned.ok) return planned;
     if (this.isCancelled) return failure('wrong-state', 'the start was cancelled');
+
     const running = new RunningLab({
-      plan: this.current,
+      plan: this.nextPlan,
       store: this.store,
       programs: this.programs,
       home: this.setup.home,
@@ -180,8 +196,11 @@ export class Lab implements LabCore {
       onLog: (name, line) => this.activity.logged(name, line),
       onJournal: (line) => this.activity.journaled(line),
     });
+
     this.run = running;
-    if (await running.bringUp()) return ok(undefined);
+    const hasStarted = await running.bringUp();
+    if (hasStarted) return ok(undefined);
+
     this.run = null;
     const message = this.store.state.lab.error?.message;
     if (message === undefined) return failure('wrong-state', 'the start was cancelled');
@@ -194,17 +213,17 @@ export class Lab implements LabCore {
 
     updateLab(this, { status: 'stopping' });
     await running.end();
-    running.showNobody();
-    this.current = running.context.plan;
+    running.hideMembers();
+    this.nextPlan = running.context.plan;
     // The plan now holds the options, and what has changed since. Applied again, they would bring removed members back.
     this.options = { name: this.options.name, dir: this.options.dir };
     this.run = null;
     this.ending = null;
-    updateLab(this, { status: 'stopped', steps: [], plan: planShown(this.current) });
-    await this.release();
+    updateLab(this, { status: 'stopped', steps: [], plan: planShown(this.nextPlan) });
+    await this.unlockFolder();
   }
 
-  private async claim(dir: string): Promise<Result<Release, LabError>> {
+  private async lockFolder(dir: string): Promise<Result<Release, LabError>> {
     if (this.setup.claim === null) return ok(() => Promise.resolve());
     const claimed = await this.setup.claim(dir);
     if (claimed.ok) return claimed;
@@ -212,9 +231,10 @@ export class Lab implements LabCore {
     return failure('wrong-state', claimed.error);
   }
 
-  private async planAfter(saved: Plan | null, options: PlanOptions): Promise<Result<void, LabError>> {
-    const plan = await soundPlan(options, saved);
+  private async updatePlan(saved: Plan | null, options: PlanOptions): Promise<Result<void, LabError>> {
+    const plan = await makeValidPlan(options, saved);
     if (!plan.ok) return failure('invalid-input', plan.error);
+
     this.options = options;
     this.show(plan.value);
     updateLab(this, { status: 'planned', steps: [], error: null });
@@ -224,30 +244,29 @@ export class Lab implements LabCore {
   async act<T>(
     line: string,
     work: (running: RunningLab) => Promise<Result<T, LabError>>,
-    faultOf: (value: T) => string | null = () => null,
+    errorIn: (value: T) => string | null = () => null,
   ): Promise<Result<T, LabError>> {
     const running = this.run;
     if (running === null || !this.isUp)
       return failure('wrong-state', `the lab is ${this.store.state.lab.status}, not running`);
+
     // Commands are identified by timestamp, so bump the timestamp if two commands start in the same millisecond.
     const at = Math.max(Date.now(), this.lastCommandAt + 1);
     this.lastCommandAt = at;
     this.store.change({ part: 'command', value: { at, line, outcome: 'running', error: null } });
     const result = await work(running);
-    const error = result.ok ? faultOf(result.value) : result.error.message;
+    const error = result.ok ? errorIn(result.value) : result.error.message;
     this.store.change({ part: 'command', value: { at, line, outcome: error === null ? 'done' : 'failed', error } });
     running.context.journal.write({ kind: 'command', line, error });
     return result;
   }
 
   private show(plan: Plan): void {
-    this.current = plan;
+    this.nextPlan = plan;
     // Clears the previous plan's members from the state. The new plan's members are added when they start, and until
     // then appear only in the plan.
-    this.store.change(...this.store.state.members.map(({ name }) => ({ part: 'member-gone' as const, name })), {
-      part: 'data',
-      value: dataShown(plan),
-    });
+    const removals = this.store.state.members.map(({ name }) => ({ part: 'member-gone' as const, name }));
+    this.store.change(...removals, { part: 'data', value: dataShown(plan) });
     updateLab(this, { plan: planShown(plan) });
   }
 }

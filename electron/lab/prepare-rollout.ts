@@ -35,6 +35,7 @@ import { readSamples, type Samples } from './data/samples.ts';
 import { ownerUrl } from './lab-context.ts';
 import { readPlan } from './storage/lab-files.ts';
 import type { LabFolder } from './storage/lab-folder.ts';
+import type { Plan } from './provisioning/plan.ts';
 import { inboxUrl } from './provisioning/member-config.ts';
 import { readProjectRecord } from './project/project-record.ts';
 
@@ -66,13 +67,16 @@ export async function prepareRollout(
   if (!project.ok) return project;
   if (project.value.dir !== null) return prepareProject(source, reached, project.value.dir, project.value.isTrusted);
   if (source.order.environment !== undefined) return err(`${lab.name} follows no folder, so it has no environments`);
+
   const record = await readCopy(lab.dir, connection);
   if (!record.ok) return record;
-  const now = await labDefinitions(source, record.value);
-  if (!now.ok) return now;
+
+  const inLab = await fetchLabDefinitions(source, record.value);
+  if (!inLab.ok) return inLab;
+
   const { copied, logins } = record.value;
   return prepare(source, reached, {
-    changesFor: (members) => mergeLabChanges({ copied: groupDefinitions(copied), lab: now.value, members, logins }),
+    changesFor: (members) => mergeLabChanges({ copied: groupDefinitions(copied), lab: inLab.value, members, logins }),
     async record(done, members) {
       await saveLastRollout(lastFile, describeRollout({ lab: lab.name, at: Date.now(), copied }, done, members));
       return recordRollout(lab.dir, connection, done);
@@ -91,36 +95,43 @@ async function prepareProject(
   const { environment = null, prunes = false, isCommand = false, isFlat = false } = order;
   const read = await readProjectOnce(programs.scriptFiles, { dir });
   if (!read.ok) return read;
+
   const { version, environments } = read.value;
+  // The command keeps the behaviour that it had for projects of version 1.
   const isOldRollout = isCommand && version === 1;
   const check = await fetchCheckTarget(source.isCluster && reached.length > 1, reached);
   if (!check.ok) return check;
+
   // A folder from anybody must not read this computer's variables.
   const request = isOldRollout ? { isFlat } : { variables: isTrusted ? process.env : {}, leavesUnset: true };
   const files = await readPlanSource({ dir, environment, prunes }, { ...request, check: check.value }, programs);
+
   if (!files.ok) {
     const project = { environments, problem: files.error, left: [], remarks: [], warnings: [] };
     return isCommand ? files : ok({ members: [], changes: [], record: async () => ok(undefined), project });
   }
+
   const loginNotes: string[] = [];
   const onTokenWithheld = (note: string) => loginNotes.push(note);
   const influx = isTrusted ? { address: files.value.project.influx, variables: process.env, onTokenWithheld } : {};
   const plan = await preparePlan({ ...files.value, isOldRollout }, reached, programs, work, influx);
   if (!plan.ok) return plan;
+
   const { members, changes, alerts, routes, remarks, uncompared, extras, sideload } = plan.value;
   const hasSilences = files.value.project.files.some(({ kind }) => kind === 'silence');
   const windows = hasSilences ? ['A rollout leaves out the files in silences/. kapacitor-lab apply deploys them.'] : [];
   const left = [...plan.value.left, ...sideload.left];
   const others = extras.length === 0 ? [] : [`Only in the cluster, and left as it is: ${namesOf(extras)}.`];
+
   return ok({
     members,
     changes,
     alerts,
     routes,
-    record: async (done) =>
-      ok(
-        await saveLastRollout(lastFile, describeRollout({ lab: lab.name, at: Date.now(), copied: [] }, done, members)),
-      ),
+    async record(done) {
+      await saveLastRollout(lastFile, describeRollout({ lab: lab.name, at: Date.now(), copied: [] }, done, members));
+      return ok(undefined);
+    },
     ignored: ignoredLines(files.value.project.ignored),
     project: {
       environments,
@@ -140,10 +151,12 @@ export async function prepareUndo(
   const { lab, connection, lastFile } = source;
   const read = readLastRollout(lastFile);
   if (!read.ok) return read;
+
   const last = read.value;
   if (last === null) return err(`nothing has been rolled out to ${connection} from this computer`);
   if (last.lab !== lab.name)
     return err(`the last rollout to ${connection} came from ${last.lab}, not from ${lab.name}`);
+
   const project = readProjectRecord(lab.dir);
   const hasRecord = existsSync(lab.dir) && !(project.ok && project.value.dir !== null);
   return prepare(source, reached, {
@@ -169,22 +182,31 @@ async function prepare(
   return checked.ok ? ok({ ...checked.value, record: (done) => record(done, read.value) }) : checked;
 }
 
-async function labDefinitions(
+async function fetchLabDefinitions(
   { lab, programs, work }: Source,
   record: CopyRecord,
 ): Promise<Result<Definitions, string>> {
   const plan = await readPlan(lab.dir);
   if (!plan.ok) return plan;
-  let all: Result<Definitions, string> | null = null;
-  for (const { api: port } of plan.value?.members ?? []) {
-    const api = plan.value === null ? null : retryingClient(ownerUrl(plan.value, port));
-    if (api?.ok === true) all = await readMember({ name: lab.name, api: api.value }, work);
-    if (all?.ok === true) break;
-  }
-  if (plan.value === null || all?.ok !== true)
+
+  const definitions = plan.value && (await readAnyMember(plan.value, lab.name, work));
+  if (plan.value === null || definitions === null)
     return err(`start ${lab.name} first, because the changes are read from its members`);
+
   const samples = await readSamples(programs.resources, inboxUrl(plan.value));
-  return ok(withoutLabsOwn(withoutShortTimes(all.value), record, samples));
+  return ok(withoutLabsOwn(withoutShortTimes(definitions), record, samples));
+}
+
+/** The definitions of the first member that answers, or null if none does. */
+async function readAnyMember(plan: Plan, name: string, work: LongWork | undefined): Promise<Definitions | null> {
+  for (const member of plan.members) {
+    const api = retryingClient(ownerUrl(plan, member.api));
+    if (!api.ok) continue;
+
+    const definitions = await readMember({ name, api: api.value }, work);
+    if (definitions.ok) return definitions.value;
+  }
+  return null;
 }
 
 /**
@@ -193,15 +215,21 @@ async function labDefinitions(
  * user has edited them since the last copy.
  */
 export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
-  const kept = flattenDefinitions(lab).flatMap((one) => {
-    const name = nameOfDefinition(one);
+  const kept = flattenDefinitions(lab).flatMap((definition) => {
+    const name = nameOfDefinition(definition);
     const before = findDefinition(copied, name);
     const handler = samples.handlers.find(({ id, topic }) => id === name.id && topic === name.topic);
+
     // At startup, the lab may change its sample handler to post to the lab's inbox. That does not count as a change by
     // the user.
-    if (before !== null) return 'options' in one && isDeepStrictEqual(one.options, handler?.options) ? [before] : [one];
-    const isSample = handler !== undefined || (isTask(one) && samples.tasks.some(({ id }) => id === one.id));
-    return isSample || isSameDefinition(findDefinition(unrelated, name), redactDefinition(one)) ? [] : [one];
+    const hasSampleOptions = 'options' in definition && isDeepStrictEqual(definition.options, handler?.options);
+    if (before !== null) return [hasSampleOptions ? before : definition];
+
+    const isSample =
+      handler !== undefined || (isTask(definition) && samples.tasks.some(({ id }) => id === definition.id));
+    return isSample || isSameDefinition(findDefinition(unrelated, name), redactDefinition(definition))
+      ? []
+      : [definition];
   });
   return { ...groupDefinitions(kept), unreadable: lab.unreadable };
 }

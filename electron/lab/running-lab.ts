@@ -5,68 +5,47 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { bytecodeVariable, faultsVariable, linksVariable, storeVariable } from '../../member/api/private-channel.ts';
-import { removeMember as removeFromCluster } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { InboxPage } from '../contract/inbox.ts';
-import type { LeftSubscription } from '../contract/requests.ts';
-import { pointsPerSecond } from '../contract/sample-data.ts';
-import { clusterIdOf } from '../contract/state.ts';
-import { present } from '../../member/base/assert.ts';
 import { writeWhole } from '../system/write-whole.ts';
-import { enableCommonTasks, saveCommonSetup, writeCommonOptions, type CommonSetup } from './common-setup.ts';
 import { causeOf } from './faults/duplicate-cause.ts';
-import { FaultBook } from './faults/fault-book.ts';
-import { linksOf } from './faults/member-links.ts';
-import { addToCluster, formCluster } from './formation.ts';
-import { followMovedInbox } from './inbox/moved-inbox.ts';
+import { FaultRegistry } from './faults/fault-registry.ts';
+import { linksOf, sendFaults } from './faults/member-links.ts';
+import { recordProcessChange } from './processes/process-changes.ts';
 import { WatchdogLink } from './processes/watchdog-link.ts';
 import { DeliveryStore } from './inbox/delivery-store.ts';
 import { Inbox } from './inbox/inbox.ts';
+import { runStartupSteps } from './startup.ts';
 import { Journal } from './storage/journal.ts';
 import {
-  anotherMember,
-  apiOf,
-  clientOf,
   clusterSettingsIn,
   emptyMember,
   shownUrl,
-  ownerUrl,
   planShown,
   runningMembers,
   showFaults,
   showPlan,
   updateLab,
-  updateStep,
   type LabContext,
 } from './lab-context.ts';
 import { LabData } from './data/lab-data.ts';
-import { failure, type LabError } from './lab-error.ts';
+import { failure, noSuchMember, type LabError } from './lab-error.ts';
 import { labFiles, savePlan } from './storage/lab-files.ts';
 import { ClusterWatch, type Noticed } from '../watch/cluster-watch.ts';
 import type { InboxDelivery } from '../watch/alert-log.ts';
 import { memberState, nameOf, updateMember } from '../watch/member-state.ts';
-import { alertRedirect, inboxUrl, influxUrl } from './provisioning/member-config.ts';
-import {
-  foreignControl,
-  memberSpec,
-  readMemberConfig,
-  setAsideOldFolder,
-  writeLabFiles,
-  writeMemberFiles,
-} from './processes/member-processes.ts';
+import { alertRedirect, inboxUrl } from './provisioning/member-config.ts';
+import { memberSpec, readMemberConfig, writeMemberFiles } from './processes/member-processes.ts';
 import { readEnvironment } from './processes/member-environment.ts';
-import { planSteps, portsDetail, stepIds } from './provisioning/plan-steps.ts';
+import { planSteps } from './provisioning/plan-steps.ts';
 import { ProcessMeter } from './processes/process-meter.ts';
-import { portsOf, removeMember, type Plan, type PlannedMember } from './provisioning/plan.ts';
-import { releasePorts, reservePorts } from './provisioning/port-book.ts';
+import { findMember, portsOf, type Plan, type PlannedMember } from './provisioning/plan.ts';
+import { releasePorts, reservePorts } from './provisioning/port-registry.ts';
 import type { Programs } from '../system/programs.ts';
-import { applyProfile } from './profile/apply-profile.ts';
-import { defineHandlers, defineTasks, readSamples } from './data/samples.ts';
 import type { StateStore } from '../watch/state-store.ts';
 import { Supervisor, type ProcessEvent } from './processes/supervisor.ts';
 import type { KeptLine } from './processes/log-file.ts';
 import { engineSurveys } from './engine-surveys.ts';
-import { sharesTasks } from './provisioning/member-setting.ts';
 
 export interface RunningLabOptions {
   readonly plan: Plan;
@@ -86,47 +65,42 @@ interface StartedWith {
   readonly environment: Readonly<Record<string, string>>;
 }
 
-const folderEveryMs = 2_000;
-
-/** The details that the page shows for a failed step, including the last lines of the relevant log. */
-interface StepFailure {
-  readonly step: string;
-  readonly message: string;
-  readonly log: readonly string[];
-}
+const folderCheckIntervalMs = 2_000;
 
 export class RunningLab {
   readonly context: LabContext;
   readonly data: LabData;
   /** The configuration that each member was last started with. */
   readonly startedWith = new Map<string, StartedWith>();
+  readonly watch: ClusterWatch;
+  isCancelled = false;
   private readonly options: RunningLabOptions;
-  private readonly watch: ClusterWatch;
   private readonly surveys: ReturnType<typeof engineSurveys> | null;
   private readonly folderTimer: NodeJS.Timeout;
   private readonly meter: ProcessMeter;
   private inbox: Inbox | null = null;
   private deliveries: DeliveryStore | null = null;
-  private isCancelled = false;
 
   constructor(options: RunningLabOptions) {
     const { plan, store, programs } = options;
     this.options = options;
     const journal = new Journal({ file: labFiles.journal(plan.dir), onLine: options.onJournal });
     journal.follow(store);
+
     const watchdog = new WatchdogLink(programs.watchdog, (message) => journal.write({ kind: 'trouble', message }));
     const trueTime = (name: string, at: number): number => this.context.faults.trueTime(name, at, Date.now());
-    const supervisor = new Supervisor(watchdog, (event) => this.happened(event), trueTime);
+    const supervisor = new Supervisor(watchdog, (event) => this.onProcessEvent(event), trueTime);
     this.context = {
       store,
       programs,
       journal,
       supervisor,
       watchdog,
-      faults: new FaultBook(),
+      faults: new FaultRegistry(),
       settings: new Map(),
       plan,
     };
+
     this.data = new LabData(this.context);
     this.watch = new ClusterWatch({
       store,
@@ -140,8 +114,9 @@ export class RunningLab {
       },
       onAlerts: (alerts) => journal.write(...alerts.map((alert) => ({ kind: 'alert' as const, alert }))),
     });
+
     this.surveys = store.state.lab.plan.isBundled ? null : engineSurveys(this.context);
-    this.folderTimer = setInterval(() => this.lookAtFolder(), folderEveryMs);
+    this.folderTimer = setInterval(() => this.checkFolderExists(), folderCheckIntervalMs);
     this.meter = new ProcessMeter(
       () => supervisor.infos,
       (value) => store.changeRoutinely({ part: 'processes', value }),
@@ -154,28 +129,32 @@ export class RunningLab {
     const hasProfile = existsSync(labFiles.pendingProfile(plan.dir));
     journal.write({ kind: 'lab', status: 'starting' });
     this.reservePorts();
-    store.change(
-      ...plan.members.map((member) => ({
-        part: 'member' as const,
-        value: memberState(this.context, member.name) ?? emptyMember(member, shownUrl(plan, member.api)),
-      })),
+
+    const members = plan.members.map(
+      (member) => memberState(this.context, member.name) ?? emptyMember(member, shownUrl(plan, member.api)),
     );
+    store.change(...members.map((value) => ({ part: 'member' as const, value })));
     updateLab(this.context, {
       status: 'starting',
       plan: planShown(plan),
       steps: planSteps(plan, hasProfile),
       error: null,
     });
-    const failed = await this.runSteps(hasProfile);
+
+    const failed = await runStartupSteps(this, hasProfile);
     if (failed === null && !this.isCancelled) {
       updateLab(this.context, { status: 'running' });
       journal.write({ kind: 'lab', status: 'running' });
       return true;
     }
+
     await this.end();
-    if (this.isCancelled) this.showNobody();
-    if (this.isCancelled) updateLab(this.context, { status: 'planned', steps: [], error: null });
-    else if (failed !== null) updateLab(this.context, { status: 'failed', error: { ...failed, log: [...failed.log] } });
+    if (this.isCancelled) {
+      this.hideMembers();
+      updateLab(this.context, { status: 'planned', steps: [], error: null });
+    } else if (failed !== null) {
+      updateLab(this.context, { status: 'failed', error: failed });
+    }
     return false;
   }
 
@@ -191,19 +170,24 @@ export class RunningLab {
     clearInterval(this.folderTimer);
     this.meter.close();
     this.data.end();
+
     for (const { name } of plan.members.toReversed()) await supervisor.stop(name, false);
     await supervisor.stop('influxd', false);
+
     this.watch.dispose();
     this.surveys?.close();
     await this.inbox?.close();
     await this.data.points.close();
+
     supervisor.killAll();
     await watchdog.close();
     await rm(labFiles.memberUrls(plan.dir), { force: true });
     releasePorts(plan.dir);
+
     supervisor.closeLogs();
     journal.write({ kind: 'lab', status: 'stopped' });
     journal.close();
+
     this.context.store.change(
       { part: 'links', value: [] },
       { part: 'faults', value: [] },
@@ -212,6 +196,7 @@ export class RunningLab {
       { part: 'processes', value: [] },
     );
     updateLab(this.context, { inbox: null });
+
     // If a scenario has changed the redundancy, restore it. Such a change lasts only while the lab is running.
     const { redundancy } = this.options.plan;
     if (plan.redundancy === redundancy) return;
@@ -223,91 +208,28 @@ export class RunningLab {
    * Removes the members from the state once the lab has stopped, so that the page goes back to listing the members in
    * the lab's plan.
    */
-  showNobody(): void {
+  hideMembers(): void {
     this.context.store.change(
       ...this.context.store.state.members.map(({ name }) => ({ part: 'member-gone' as const, name })),
     );
   }
 
   async startMember(name: string): Promise<Result<void, LabError>> {
-    const member = this.context.plan.members.find((one) => one.name === name);
-    if (member === undefined && name !== 'influxd') return noMember(name);
-    const started = member === undefined ? await this.data.startInflux() : await this.start(member);
+    const member = findMember(this.context.plan, name);
+    if (member === undefined && name !== 'influxd') return noSuchMember(name);
+    const started = member === undefined ? await this.data.startInflux() : await this.launch(member);
     return started.ok ? started : failure('member-failed', `${name} did not start: ${started.error}`);
-  }
-
-  /** Starts one more member on free ports, and adds it to the cluster. Without a `setup`, it gets the sample tasks. */
-  async addMember(member: PlannedMember, setup: CommonSetup | null): Promise<Result<string, LabError>> {
-    const plan = { ...this.context.plan, members: [...this.context.plan.members, member] };
-    await setAsideOldFolder(plan, member.name);
-    const written = await writeMemberFiles(plan, member);
-    if (!written.ok) return failure('invalid-input', written.error);
-    if (setup !== null) await writeCommonOptions(plan, member, setup);
-
-    this.context.plan = plan;
-    await savePlan(plan);
-    this.reservePorts();
-    this.context.store.change({ part: 'member', value: emptyMember(member, shownUrl(plan, member.api)) });
-    showPlan(this.context);
-    const started = await this.start(member);
-    if (!started.ok) return failure('member-failed', `${member.name} did not start: ${started.error}`);
-    const refused = setup === null ? [] : await saveCommonSetup(plan, member, setup);
-
-    const adder = anotherMember(this.context, member.name);
-    if (!adder.ok) return adder;
-    const added = await addToCluster(this.context, adder.value, member);
-    if (!added.ok) {
-      const tasks = setup === null ? '' : ', so its tasks are disabled';
-      return failure('refused', `${member.name} runs but did not join${tasks}: ${added.error}`);
-    }
-    if (setup !== null) refused.push(...(await enableCommonTasks(plan, member, setup)));
-
-    // A shared sample would bring back one that was deleted, or replace an edited one, on all members.
-    const needsSamples = setup === null && !sharesTasks(plan.settings);
-    const defined = needsSamples ? await this.defineSamples([member], false) : ok('');
-    // Topics may have new owners now that a member has joined.
-    await this.watch.readNow();
-    if (refused.length > 0) return failure('refused', `${member.name} joined, but refused ${refused.join('; ')}`);
-    return defined.ok ? ok(member.name) : failure('refused', `${member.name} joined, but ${defined.error}`);
-  }
-
-  /** Removes the member from the cluster, stops its process and removes it from the lab. */
-  async removeMember(name: string): Promise<Result<{ left: LeftSubscription | null }, LabError>> {
-    const { plan, supervisor, store, faults } = this.context;
-    const shown = memberState(this.context, name);
-    if (shown === undefined) return noMember(name);
-    if (plan.members.length === 1) return failure('wrong-state', `${name} is the only member of this lab`);
-    const other = anotherMember(this.context, name);
-    if (!other.ok) return other;
-    const hasMates = store.state.members.some((one) => one !== shown && one.clusterId === shown.clusterId);
-    if (shown.id !== null && hasMates) {
-      const removed = await clientOf(plan, other.value).send(removeFromCluster(shown.id));
-      if (!removed.ok) return failure('refused', removed.error.message);
-    }
-    await supervisor.stop(name, false);
-    supervisor.forget(name);
-    faults.memberGone(name);
-    this.context.plan = removeMember(plan, name);
-    await savePlan(this.context.plan);
-    this.reservePorts();
-    store.change({ part: 'member-gone', name });
-    showPlan(this.context);
-    this.faultsChanged();
-    await this.watch.readNow();
-    const gone = plan.members.find((one) => one.name === name);
-    if (gone === undefined || influxUrl(plan) === null) return ok({ left: null });
-    const hint = `InfluxDB keeps sending to ${name} until its subscription is dropped.`;
-    return ok({ left: { hint, destination: apiOf(gone) } });
   }
 
   /** Changes the plan, and restarts the running members one by one. */
   async restartWith(plan: Plan): Promise<Result<void, LabError>> {
     const changed = await this.changePlan(plan);
     if (!changed.ok) return changed;
+
     this.reservePorts();
     for (const member of runningMembers(this.context)) {
       await this.context.supervisor.stop(member.name, false);
-      const started = await this.start(member);
+      const started = await this.launch(member);
       if (!started.ok) return failure('member-failed', `${member.name} did not start: ${started.error}`);
     }
     return ok(undefined);
@@ -315,7 +237,7 @@ export class RunningLab {
 
   /** Sends the current faults to the page, and to every member those that it applies itself. */
   faultsChanged(): void {
-    for (const member of this.context.plan.members) this.sendFaults(member);
+    for (const member of this.context.plan.members) sendFaults(this.context, member.name);
     showFaults(this.context);
   }
 
@@ -329,6 +251,7 @@ export class RunningLab {
     const plan: Plan = { ...this.context.plan, ...part };
     const changed = await this.changePlan(plan);
     if (!changed.ok) return changed;
+
     for (const { name } of plan.members)
       this.context.supervisor.send(name, { kind: 'redirect-alerts', ...alertRedirect(plan) });
     return ok(undefined);
@@ -340,6 +263,7 @@ export class RunningLab {
       const written = await writeMemberFiles(plan, member);
       if (!written.ok) return failure('invalid-input', written.error);
     }
+
     await savePlan(plan);
     this.context.plan = plan;
     showPlan(this.context);
@@ -357,101 +281,20 @@ export class RunningLab {
   }
 
   /** Reserves all of the lab's ports, including those of members that are down, so that no other lab takes them. */
-  private reservePorts(): void {
+  reservePorts(): void {
     const { plan, journal } = this.context;
-    const reserved = reservePorts(
-      plan.dir,
-      portsOf(plan).map(({ port }) => port),
-    );
+    const ports = portsOf(plan).map(({ port }) => port);
+    const reserved = reservePorts(plan.dir, ports);
     if (!reserved.ok) journal.write({ kind: 'trouble', message: reserved.error });
   }
 
-  private async runSteps(hasProfile: boolean): Promise<StepFailure | null> {
-    const { context } = this;
-    const { plan, programs } = context;
-    const ports = await this.step(stepIds.ports, async () => {
-      const written = await writeLabFiles(plan, programs);
-      return written.ok ? ok(portsDetail(plan)) : written;
-    });
-    const inbox = ports ?? (await this.step(stepIds.inbox, () => this.openInbox()));
-    const usesInflux = plan.data.kind === 'spawn' || plan.data.kind === 'url';
-    const source = inbox ?? (usesInflux ? await this.step(stepIds.influx, () => this.data.prepare(), 'influxd') : null);
-    const members = source ?? first(await Promise.all(plan.members.map((member) => this.stepMember(member))));
-    const joined = members ?? (plan.members.length > 1 ? await this.step(stepIds.join, () => this.form()) : null);
-    if (joined !== null) return joined;
-    if (plan.formerInboxPort !== undefined) await this.followInbox();
-    if (hasProfile) return (await this.stepData()) ?? this.step(stepIds.profile, () => applyProfile(this));
-    const samples = await this.step(stepIds.samples, () => this.defineSamples(runningMembers(context), true));
-    return samples ?? this.stepData();
-  }
-
-  /** After a failure the lab still starts, so that the user can repair it. The next start tries again. */
-  private async followInbox(): Promise<void> {
-    const { plan, journal } = this.context;
-    const followed = await followMovedInbox(plan);
-    if (!followed.ok)
-      return journal.write({
-        kind: 'trouble',
-        message: `not all handlers have the inbox's new port: ${followed.error}`,
-      });
-    this.context.plan = { ...plan, formerInboxPort: undefined };
-    await savePlan(this.context.plan);
-  }
-
-  private async stepData(): Promise<StepFailure | null> {
-    const { plan } = this.context;
-    if (plan.data.kind === 'none') return null;
-    return this.step(stepIds.data, () => {
-      this.data.begin();
-      return Promise.resolve(ok(plan.data.kind === 'url' ? 'subscribed' : `${pointsPerSecond} points/s`));
-    });
-  }
-
-  private async stepMember(member: PlannedMember): Promise<StepFailure | null> {
-    const id = stepIds.member(member.name);
-    const failed = await this.step(
-      id,
-      async () => {
-        const started = await this.start(member);
-        return started.ok ? ok(`pid ${memberState(this.context, member.name)?.pid ?? 'unknown'}`) : started;
-      },
-      member.name,
-    );
-    if (failed === null) updateStep(this.context, id, { title: `${member.name} is running` });
-    return failed;
-  }
-
-  private async form(): Promise<Result<string, string>> {
-    const onJoined = (name: string) =>
-      updateStep(this.context, stepIds.member(name), { title: `${name} is running and has joined` });
-    const formed = await formCluster({ context: this.context, watch: this.watch, onJoined });
-    return formed.ok ? ok(clusterIdOf(this.context.store.state.members) ?? '') : formed;
-  }
-
-  /** Runs one startup step. If the step fails, the log of `process` is shown with the error. */
-  private async step(
-    id: string,
-    work: () => Promise<Result<string, string>>,
-    process?: string,
-  ): Promise<StepFailure | null> {
-    const since = Date.now();
-    updateStep(this.context, id, { state: 'running' });
-    const result: Result<string, string> = this.isCancelled ? err('cancelled') : await work();
-    const ms = Date.now() - since;
-    if (result.ok) {
-      updateStep(this.context, id, { state: 'done', detail: result.value, ms });
-      return null;
-    }
-    updateStep(this.context, id, { state: 'failed', detail: result.error, ms });
-    const log = process === undefined ? [] : this.context.supervisor.recentLog(process, 12).map(({ text }) => text);
-    return { step: id, message: result.error, log };
-  }
-
-  private async openInbox(): Promise<Result<string, string>> {
+  /** Returns the inbox's URL. */
+  async openInbox(): Promise<Result<string, string>> {
     const { dir, inboxPort: port, secret } = this.context.plan;
     const store = new DeliveryStore(labFiles.inbox(dir), (deliveries) =>
       this.context.store.changeRoutinely({ part: 'lab', value: { ...this.context.store.state.lab, deliveries } }),
     );
+
     const opened = await Inbox.open({
       port,
       secret,
@@ -464,33 +307,15 @@ export class RunningLab {
       },
     });
     if (!opened.ok) return opened;
+
     this.inbox = opened.value;
     this.deliveries = store;
     updateLab(this.context, { inbox: shownUrl(this.context.plan, port), deliveries: store.count });
     return ok(opened.value.url);
   }
 
-  private async defineSamples(
-    members: readonly PlannedMember[],
-    withHandlers: boolean,
-  ): Promise<Result<string, string>> {
-    if (this.context.store.state.exercise !== undefined) return ok('none in an exercise');
-    const samples = await readSamples(this.context.programs.resources, present(this.inbox, 'inbox').url);
-    for (const member of members) {
-      const defined = await defineTasks(samples, clientOf(this.context.plan, member));
-      if (!defined.ok) return err(`${member.name}: ${defined.error}`);
-    }
-    if (!withHandlers) return ok('');
-    // Members that do not form a cluster share no handlers, so the handlers must be defined on each of them.
-    const isOneCluster = this.context.plan.engine.kind === 'bundled' || foreignControl(this.context.plan) !== null;
-    for (const member of isOneCluster ? members.slice(0, 1) : members) {
-      const defined = await defineHandlers(samples, clientOf(this.context.plan, member));
-      if (!defined.ok) return defined;
-    }
-    return ok(samples.tasks.map(({ id }) => id).join(', '));
-  }
-
-  private async start(member: PlannedMember): Promise<Result<void, string>> {
+  /** Starts a member's process, with its current configuration and faults. */
+  async launch(member: PlannedMember): Promise<Result<void, string>> {
     const { plan, programs } = this.context;
     const environment = readEnvironment(plan, member).variables;
     const { home } = this.options;
@@ -501,13 +326,18 @@ export class RunningLab {
       [linksVariable]: JSON.stringify(linksOf(this.context, member.name)),
       [faultsVariable]: JSON.stringify(this.context.faults.memberFaults(member.name)),
     };
+
     const spec = memberSpec(plan, member, programs, { ...environment, ...fromLab });
     if (!spec.ok) return spec;
+
     const { cwd } = spec.value;
     if (!existsSync(cwd)) return err(`its folder ${cwd} was deleted. Stop the lab and start it again.`);
+
     const file = (await readMemberConfig(plan, member.name)) ?? '';
     this.startedWith.set(member.name, { file, environment });
-    await writeWhole(labFiles.memberUrls(plan.dir), plan.members.map(({ api }) => `${shownUrl(plan, api)}\n`).join(''));
+    const urls = plan.members.map(({ api }) => `${shownUrl(plan, api)}\n`);
+    await writeWhole(labFiles.memberUrls(plan.dir), urls.join(''));
+
     const started = await this.context.supervisor.start(spec.value);
     // Until the member runs, the others go by the settings that it had before.
     if (started.ok) this.context.settings.set(member.name, clusterSettingsIn(file, environment) ?? plan);
@@ -519,7 +349,7 @@ export class RunningLab {
    * Checks whether the lab's folder was deleted, and reports it. Members keep running without their files, so the
    * deletion would otherwise go undetected.
    */
-  private lookAtFolder(): void {
+  private checkFolderExists(): void {
     const { plan, store } = this.context;
     const { status, error } = store.state.lab;
     if (status !== 'running' || error !== null || existsSync(plan.dir)) return;
@@ -527,7 +357,7 @@ export class RunningLab {
     updateLab(this.context, { error: { step: 'folder', message, log: [] } });
   }
 
-  private happened(event: ProcessEvent): void {
+  private onProcessEvent(event: ProcessEvent): void {
     switch (event.kind) {
       case 'log':
         this.options.onLog(event.name, event.line);
@@ -540,45 +370,7 @@ export class RunningLab {
         }));
         return;
       case 'process':
-        this.processChanged(event.info);
+        recordProcessChange(this, event.info);
     }
   }
-
-  private processChanged(info: Extract<ProcessEvent, { kind: 'process' }>['info']): void {
-    const { journal, faults, plan } = this.context;
-    journal.write({ kind: 'process', process: info });
-    const member = plan.members.find(({ name }) => name === info.name);
-    if (member === undefined) {
-      if (info.state === 'running') faults.processHealed(info.name);
-      showFaults(this.context);
-      return this.data.processChanged();
-    }
-    const before = memberState(this.context, info.name)?.process;
-    const { pid, state: process, since: processSince, reason } = info;
-    const byFault = info.byFault && this.context.store.state.exercise === undefined;
-    updateMember(this.context, info.name, (shown) => ({ ...shown, pid, process, processSince, reason, byFault }));
-    if (process === 'running') {
-      faults.processHealed(info.name);
-      if (before === 'frozen') void this.watch.readNow();
-      else {
-        this.sendFaults(member);
-        this.watch.open({ name: member.name, url: ownerUrl(plan, member.api) });
-      }
-    }
-    if (process === 'stopped' || process === 'crashed' || process === 'failed') this.watch.close(info.name);
-    showFaults(this.context);
-  }
-
-  private sendFaults({ name }: PlannedMember): void {
-    this.context.supervisor.send(name, { kind: 'link-faults', ...linksOf(this.context, name) });
-    this.context.supervisor.send(name, { kind: 'member-faults', ...this.context.faults.memberFaults(name) });
-  }
-}
-
-function first(failures: readonly (StepFailure | null)[]): StepFailure | null {
-  return failures.find((failed) => failed !== null) ?? null;
-}
-
-function noMember(name: string): ReturnType<typeof failure> {
-  return failure('not-found', `there is no ${name} in this lab`);
 }

@@ -18,12 +18,14 @@ export async function sendTestAlert(
 ): Promise<Result<void, string>> {
   if (!/^[-._:\p{L}0-9]+$/u.test(topic))
     return err(`a topic may have letters, digits, "-", ".", "_" and ":", not ${JSON.stringify(topic)}`);
+
   const id = `lab_test_${randomBytes(4).toString('hex')}`;
   const script = [
     'stream',
     "    |from()\n        .measurement('lab_test')",
     `    |alert()\n        .id('test')\n        .message('Test alert from the lab')\n        .info(lambda: TRUE)\n        .topic('${topic}')`,
   ].join('\n');
+
   const defined = await defineMissingTask(endpoint.api, {
     id,
     type: 'stream',
@@ -32,6 +34,7 @@ export async function sendTestAlert(
     status: 'enabled',
   });
   if (!defined.ok) return defined;
+
   const written = await endpoint.write(id, 'autogen', `lab_test value=1 ${timeNs}\n`);
   // A member responds to a write only after its tasks have received the point, so the task can be deleted right away.
   const deleted = await endpoint.api.send(deleteTask(id));

@@ -5,18 +5,18 @@ import { valueOf } from '../host-failure.ts';
 
 export function scenarioCalls(player: ScenarioPlayer): CallGroup<'scenario'> {
   return {
-    'scenario.open': async ({ name, text }) => ({ name: valueOf(await player.open(name, text)) }),
+    'scenario.open': async ({ name, text }) => ({ name: valueOf(await player.library.open(name, text)) }),
     'scenario.check': async ({ text }) => {
       const read = parseScenario(text);
       return read.ok ? null : read.error;
     },
-    'scenario.read': async ({ name }) => ({ text: valueOf(player.textOf(name)) }),
+    'scenario.read': async ({ name }) => ({ text: valueOf(player.library.readText(name)) }),
     'scenario.forget': async ({ name }) => {
-      valueOf(await player.forget(name));
+      valueOf(await player.library.forget(name));
       return null;
     },
     'scenario.start': async ({ name }) => {
-      valueOf(player.start(valueOf(player.find(name))));
+      valueOf(player.start(valueOf(player.library.find(name))));
       return null;
     },
     'scenario.next': async () => {

@@ -6,7 +6,7 @@ import { errorText } from '../../../member/base/error-text.ts';
 import { testEnding } from '../../../member/base/project-files.ts';
 import { requests, testResult } from '../../contract/requests.ts';
 import type { Lab } from '../../lab/lab.ts';
-import { outputOf } from '../../lab/processes/run-program.ts';
+import { runForOutput } from '../../lab/processes/run-program.ts';
 import { placeIn } from '../../deploy/folder/project-folder.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { HostFailure } from '../host-failure.ts';
@@ -40,7 +40,7 @@ export function testCalls(lab: Lab): CallGroup<'tests'> {
       const project = lab.project.state;
       if (project?.files.some((file) => file.kind === 'test' && file.path === path) !== true)
         throw new HostFailure('not-found', `the project has no test ${path}`);
-      const printed = await outputOf([lab.programs.scriptTests, join(project.dir, path), '--data']);
+      const printed = await runForOutput([lab.programs.scriptTests, join(project.dir, path), '--data']);
       if (!printed.ok) throw new HostFailure('refused', printed.error);
       return requests['tests.data'].output.parse(JSON.parse(printed.value));
     },
@@ -48,7 +48,7 @@ export function testCalls(lab: Lab): CallGroup<'tests'> {
       const folder = lab.project.state?.dir ?? lab.plan.dir;
       const environment = lab.project.state?.environment;
       const flags = ['--json', '--current', ...(environment === undefined ? [] : [`--env=${environment}`])];
-      const printed = await outputOf([lab.programs.scriptTests, folder, ...flags], current ?? {});
+      const printed = await runForOutput([lab.programs.scriptTests, folder, ...flags], current ?? {});
       if (!printed.ok) throw new HostFailure('refused', printed.error);
       const lines = printed.value.split('\n').filter((line) => line !== '');
       return { tests: lines.map((line) => testResult.parse(JSON.parse(line))) };

@@ -6,7 +6,7 @@ export function freshSecret(): string {
 }
 
 /** Compares fixed-length hashes, so that timing does not even reveal the secret's length. */
-export function isSameSecret(given: string, secret: string): boolean {
+export function isSameSecret(candidate: string, secret: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
-  return timingSafeEqual(digest(given), digest(secret));
+  return timingSafeEqual(digest(candidate), digest(secret));
 }

@@ -13,11 +13,11 @@ import { portOffset } from '../provisioning/port-offset.ts';
 import { isPortFree } from '../provisioning/port-probe.ts';
 import type { RunningLab } from '../running-lab.ts';
 import { createDatabase, findInfluxd, influxConfigText, influxSpec, type InfluxPorts } from './influx-process.ts';
-import { createPlace } from './own-influx.ts';
+import { createPlace } from './lab-influx.ts';
 
 const filledSeconds = 3_600;
 
-/** The members restart one by one, because each must be told about the database. */
+/** Starts influxd with the last hour of data. The members restart one by one, because each must be told about the database. */
 export async function addInflux(running: RunningLab): Promise<Result<void, LabError>> {
   const { plan, supervisor } = running.context;
   if (plan.data.kind === 'spawn' || plan.data.kind === 'url')
@@ -25,44 +25,64 @@ export async function addInflux(running: RunningLab): Promise<Result<void, LabEr
   // That InfluxDB writes to the disk, and has no login.
   if (running.data.points.holdsProduction)
     return failure('wrong-state', "this lab holds production's data, which stays in memory. Restart the lab first");
+
   const program = findInfluxd();
   if (!program.ok) return failure('not-found', program.error);
-  const influx = await freePorts(plan);
+
+  const influx = await findFreePorts(plan);
   await mkdir(join(plan.dir, 'influxd'), { recursive: true, mode: 0o700 });
   await writeWhole(join(plan.dir, 'influxd', 'influxdb.conf'), influxConfigText(plan.dir, influx));
-  const started = await supervisor.start(influxSpec(plan.dir, influx, program.value));
-  const created = started.ok ? await createDatabase(influx) : started;
-  const filled = created.ok ? await fill(running, influx) : created;
+
+  const filled = await startAndFill(running, influx, program.value);
   if (!filled.ok) {
     await supervisor.stop('influxd', false);
     return failure('member-failed', `influxd did not start: ${filled.error}`);
   }
+
   const restarted = await running.restartWith({ ...running.context.plan, data: { kind: 'spawn' }, influx });
   running.data.sourceChanged();
   return restarted;
 }
 
-/** Writes the lab's recent data. No member has subscribed yet, so none gets it twice. */
-async function fill({ data }: RunningLab, { http }: InfluxPorts): Promise<Result<unknown, string>> {
-  const url = `http://127.0.0.1:${http}`;
+async function startAndFill(
+  running: RunningLab,
+  ports: InfluxPorts,
+  program: string,
+): Promise<Result<unknown, string>> {
+  const { plan, supervisor } = running.context;
+  const started = await supervisor.start(influxSpec(plan.dir, ports, program));
+  if (!started.ok) return started;
+
+  const created = await createDatabase(ports);
+  return created.ok ? writeRecentData(running, `http://127.0.0.1:${ports.http}`) : created;
+}
+
+/** No member has subscribed yet, so none gets these points twice. */
+async function writeRecentData({ data }: RunningLab, url: string): Promise<Result<unknown, string>> {
   const recent = await data.points.ask('recent', { seconds: filledSeconds, length: mostRecentLength });
   if (!recent.ok) return recent;
-  for (const [place, writes] of grouped(recent.value, ({ db, rp }) => new URLSearchParams({ db, rp }).toString())) {
+
+  const byQuery = grouped(recent.value, ({ db, rp }) => new URLSearchParams({ db, rp }).toString());
+  for (const [query, writes] of byQuery) {
     const created = await createPlace(url, present(writes[0], 'a write'));
+    if (!created.ok) return created;
+
     const body = writes.map(({ lines }) => lines).join('');
-    const sent = created.ok
-      ? await httpCall(`${url}/write?${place}`, { method: 'POST', body, timeoutMs: 30_000 })
-      : created;
+    const sent = await httpCall(`${url}/write?${query}`, { method: 'POST', body, timeoutMs: 30_000 });
     if (!sent.ok) return sent;
   }
   return ok(undefined);
 }
 
-async function freePorts(plan: Plan): Promise<InfluxPorts> {
-  const own = portsOf(plan).map(({ port }) => port);
-  const found: number[] = [];
-  for (let port = firstInfluxPort + portOffset(); found.length < 2; port++)
-    if (!own.includes(port) && (await isPortFree(port, false))) found.push(port);
-  const [http = 0, rpc = 0] = found;
+async function findFreePorts(plan: Plan): Promise<InfluxPorts> {
+  const planned = portsOf(plan).map(({ port }) => port);
+  const free: number[] = [];
+
+  for (let port = firstInfluxPort + portOffset(); free.length < 2; port++) {
+    const isFree = !planned.includes(port) && (await isPortFree(port, false));
+    if (isFree) free.push(port);
+  }
+
+  const [http = 0, rpc = 0] = free;
   return { http, rpc };
 }

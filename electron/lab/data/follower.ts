@@ -11,33 +11,37 @@ import type { MeasurementName, TimedLines } from '../../../member/api/lab-store.
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { Following } from '../../contract/following.ts';
 
+/** One read from production's InfluxDB. */
 export type Round = Pick<FollowJob, 'step' | 'fromMs' | 'toMs' | 'leftOut'>;
 
 export interface FollowerOptions {
   readonly read: (round: Round, signal: AbortSignal) => Promise<Result<FollowedRound, string>>;
+  /** Sends points to the members and to the lab's store. */
   readonly play: (due: readonly FollowedSecond[]) => void;
-  /** For the store only. */
+  /** Stores earlier points, which only queries see. */
   readonly keep: (history: TimedLines) => void;
   /** Says that the lab lacks earlier points of these measurements. */
   readonly lacks: (measurements: readonly MeasurementName[], beforeMs: number) => void;
   readonly show: (state: Omit<Following, 'from'>) => void;
 }
 
-const lastsMs = 3_600_000;
-const everyMs = 60_000;
+const followDurationMs = 3_600_000;
+const readIntervalMs = 60_000;
 /** Writers such as Telegraf send their points late. Points that are later than this are missed. */
 const settleMs = 30_000;
 const retryMs = 10_000;
-const mostFailures = 3;
+const maxFailures = 3;
 
 /** The points that are due from `nowMs` on, as far as InfluxDB has them all. */
 export const rangeAt = (nowMs: number) => ({ fromMs: nowMs - followDelayMs, toMs: nowMs - settleMs });
 
 export class Follower {
   readonly #options: FollowerOptions;
-  readonly #ending = new AbortController();
-  readonly #until = Date.now() + lastsMs;
+  readonly #stopper = new AbortController();
+  readonly #until = Date.now() + followDurationMs;
+  /** The last round that has succeeded. */
   #last: (Pick<FollowedRound, 'cost' | 'read' | 'leftOut'> & { readonly toMs: number }) | null = null;
+  /** The points that have been read and are not due yet, oldest first. */
   #waiting: readonly FollowedSecond[] = [];
   #timer: NodeJS.Timeout | undefined;
   #nextReadAt = Infinity;
@@ -55,8 +59,8 @@ export class Follower {
   }
 
   end(why: string): void {
-    if (this.#ending.signal.aborted) return;
-    this.#ending.abort();
+    if (this.#stopper.signal.aborted) return;
+    this.#stopper.abort();
     clearTimeout(this.#timer);
     this.#waiting = [];
     this.#show(why);
@@ -65,6 +69,7 @@ export class Follower {
   #tick(): void {
     const now = Date.now();
     if (now >= this.#until) return this.end('The hour is over.');
+
     // A second's points are played at its start, so a query never comes before the points that it should find.
     const due = this.#waiting.filter(({ second }) => second * 1_000 <= now);
     this.#waiting = this.#waiting.slice(due.length);
@@ -75,15 +80,19 @@ export class Follower {
 
   async #readAgain(): Promise<void> {
     const read = await this.#read();
-    if (read.ok || this.#ending.signal.aborted) return;
+    if (read.ok || this.#stopper.signal.aborted) return;
+
     this.#failures = [...this.#failures, read.error];
     this.#nextReadAt = Date.now() + retryMs;
-    if (this.#failures.length < mostFailures) this.#show(null);
+    if (this.#failures.length < maxFailures) this.#show(null);
     else this.end('Reading has failed three times in a row.');
   }
 
   async #read(): Promise<Result<FollowCost, string>> {
-    const [now, last, { signal }] = [Date.now(), this.#last, this.#ending];
+    const now = Date.now();
+    const last = this.#last;
+    const { signal } = this.#stopper;
+
     const { fromMs: dueMs, toMs } = rangeAt(now);
     // After the computer has slept, the missed time is not made up for.
     const fromMs = Math.max(dueMs, last?.toMs ?? dueMs);
@@ -94,17 +103,28 @@ export class Follower {
     );
     if (signal.aborted) return err('following was stopped');
     if (!round.ok) return round;
+
     const { cost, read, leftOut, history, seconds } = round.value;
-    const unbroken = new Set(last?.toMs === fromMs ? last.read.map(measurementKey) : []);
-    for (const one of read) if (!unbroken.has(measurementKey(one))) this.#options.lacks([one], one.fromMs);
-    if (leftOut.length > 0) this.#options.lacks(leftOut, toMs + followDelayMs);
+    this.#reportGaps(round.value, fromMs, toMs);
     for (const write of history) this.#options.keep(write);
     this.#waiting = [...this.#waiting, ...seconds].sort((a, b) => a.second - b.second);
+
     this.#last = { cost, read, leftOut, toMs };
-    this.#nextReadAt = now + everyMs;
+    this.#nextReadAt = now + readIntervalMs;
     this.#failures = [];
     this.#show(null);
     return ok(cost);
+  }
+
+  /** A measurement lacks earlier points if it is left out, or if this round doesn't continue the last one's. */
+  #reportGaps({ read, leftOut }: FollowedRound, fromMs: number, toMs: number): void {
+    const last = this.#last;
+    const continued = new Set(last?.toMs === fromMs ? last.read.map(measurementKey) : []);
+
+    for (const measurement of read) {
+      if (!continued.has(measurementKey(measurement))) this.#options.lacks([measurement], measurement.fromMs);
+    }
+    if (leftOut.length > 0) this.#options.lacks(leftOut, toMs + followDelayMs);
   }
 
   #show(ended: string | null): void {

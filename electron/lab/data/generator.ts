@@ -1,4 +1,5 @@
 /** Writes the sample data and the user's series, once a second. */
+import { present } from '../../../member/base/assert.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { samplePlace } from '../../contract/lab-series.ts';
 import type { RecentWrite, RequestOutput } from '../../contract/requests.ts';
@@ -37,6 +38,7 @@ export class Generator {
   private readonly incidents = new Map<string, readonly IncidentSpan[]>();
   /** For each receiver, the number of points that it has accepted in each recent second. */
   private readonly accepted = new Map<string, Map<number, number>>();
+  /** The periods in which data was written. The last one is open unless the data is paused. */
   private writing: Span[];
   private timer: NodeJS.Timeout | null = null;
   private lastSecond = 0;
@@ -52,8 +54,10 @@ export class Generator {
   /** The data for the page's chart: the hosts with their incidents, and the periods in which data was written. */
   get shown(): Pick<DataSource, 'hosts' | 'writing'> {
     const second = this.nextSecond;
+    const shownHosts = this.options.areHostsOff() ? [] : [...this.incidents];
+
     return {
-      hosts: (this.options.areHostsOff() ? [] : [...this.incidents]).map(([host, spans]) => ({
+      hosts: shownHosts.map(([host, spans]) => ({
         host,
         incident: incidentAt(spans, second),
         spans: [...spans],
@@ -75,7 +79,7 @@ export class Generator {
 
   /** Returns false if there is no such host. */
   setIncident(host: string, incident: Incident | null): boolean {
-    return this.plan(host, (spans) => withIncident(spans, incident, this.nextSecond));
+    return this.changeIncidents(host, (spans) => withIncident(spans, incident, this.nextSecond));
   }
 
   /**
@@ -83,12 +87,16 @@ export class Generator {
    * there is no such host.
    */
   setShape(host: string, shape: Shape, afterSeconds: number): boolean {
-    return this.plan(host, (spans) => withShape(spans, shape, this.nextSecond + afterSeconds));
+    return this.changeIncidents(host, (spans) => withShape(spans, shape, this.nextSecond + afterSeconds));
   }
 
   pause(isPaused: boolean): void {
     const last = this.writing.at(-1);
-    if (last === undefined || (last.until !== null) === isPaused) return;
+    if (last === undefined) return;
+
+    const wasPaused = last.until !== null;
+    if (wasPaused === isPaused) return;
+
     if (isPaused) this.writing = [...this.writing.slice(-20, -1), { ...last, until: this.nextSecond }];
     else this.writing = [...this.writing, { from: this.nextSecond, until: null }];
   }
@@ -110,7 +118,7 @@ export class Generator {
     return Math.max(this.lastSecond, Math.floor(Date.now() / 1_000)) + 1;
   }
 
-  private plan(host: string, change: (spans: readonly IncidentSpan[]) => readonly IncidentSpan[]): boolean {
+  private changeIncidents(host: string, change: (spans: readonly IncidentSpan[]) => readonly IncidentSpan[]): boolean {
     const spans = this.incidents.get(host);
     if (spans === undefined) return false;
     this.incidents.set(host, change(spans));
@@ -126,7 +134,10 @@ export class Generator {
         const second = Math.floor(Date.now() / 1_000);
         // If the timer fires slightly early, the clock still shows the second that was just written. Don't write it
         // twice.
-        if (second > this.lastSecond) this.write((this.lastSecond = second));
+        if (second > this.lastSecond) {
+          this.lastSecond = second;
+          this.write(second);
+        }
         this.schedule();
       },
       1_000 - (Date.now() % 1_000),
@@ -140,18 +151,25 @@ export class Generator {
 
   private write(second: number): void {
     const areHostsOff = this.options.areHostsOff();
-    if (!areHostsOff && !this.writing.some((span) => isIn(span, second))) return this.options.onSecond(Date.now(), 0);
-    const writes = merged([
-      ...(this.hasHosts && !areHostsOff ? [this.sampleWrite(second)] : []),
-      ...this.series.next(second),
-    ]);
-    for (const { points, ...write } of writes) {
-      const outcomes = this.options.play(write);
-      for (const name of this.accepted.keys()) if (!outcomes.has(name)) this.accepted.delete(name);
-      for (const [name, outcome] of outcomes)
-        void outcome.then((sent) => isTaken(sent) && this.count(name, second, points));
-    }
+    const isPaused = !areHostsOff && !this.writing.some((span) => isIn(span, second));
+    if (isPaused) return this.options.onSecond(Date.now(), 0);
+
+    const samples = this.hasHosts && !areHostsOff ? [this.sampleWrite(second)] : [];
+    const writes = mergeByDatabase([...samples, ...this.series.next(second)]);
+    for (const write of writes) this.send(write, second);
+
     this.options.onSecond(Date.now(), pointsIn(writes));
+  }
+
+  private send({ points, ...write }: Write, second: number): void {
+    const outcomes = this.options.play(write);
+    for (const name of this.accepted.keys()) if (!outcomes.has(name)) this.accepted.delete(name);
+
+    for (const [name, outcome] of outcomes) {
+      void outcome.then((sent) => {
+        if (isTaken(sent)) this.count(name, second, points);
+      });
+    }
   }
 
   private count(receiver: string, second: number, points: number): void {
@@ -165,10 +183,12 @@ function pointsIn(writes: readonly Write[]): number {
   return writes.reduce((sum, { points }) => sum + points, 0);
 }
 
-function merged(writes: readonly Write[]): readonly Write[] {
-  return [...grouped(writes, ({ db, rp }) => JSON.stringify([db, rp])).values()].flatMap((all) =>
-    all
-      .slice(0, 1)
-      .map((first) => ({ ...first, points: pointsIn(all), lines: all.map(({ lines }) => lines).join('') })),
-  );
+function mergeByDatabase(writes: readonly Write[]): readonly Write[] {
+  const groups = grouped(writes, ({ db, rp }) => JSON.stringify([db, rp]));
+
+  return Array.from(groups.values(), (group) => ({
+    ...present(group[0], 'a write'),
+    points: pointsIn(group),
+    lines: group.map(({ lines }) => lines).join(''),
+  }));
 }

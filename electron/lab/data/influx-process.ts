@@ -74,8 +74,8 @@ const installHints: Partial<Record<NodeJS.Platform, string>> = {
 export function findInfluxd(platform = process.platform, path = process.env['PATH'] ?? ''): Result<string, string> {
   const name = platform === 'win32' ? 'influxd.exe' : 'influxd';
   const folders = [...(platform === 'darwin' ? homebrewFolders : []), ...path.split(delimiter).filter(Boolean)];
-  const found = folders.map((folder) => resolve(folder, name)).find(isExecutable);
-  if (found !== undefined) return ok(found);
+  const program = folders.map((folder) => resolve(folder, name)).find(isExecutable);
+  if (program !== undefined) return ok(program);
   return err(`there is no influxd on the PATH (${installHints[platform] ?? 'Debian: apt install influxdb'})`);
 }
 

@@ -29,7 +29,7 @@ const pointLimitOfAll = 10;
 const fieldTypes = { float: 'float', integer: 'int', string: 'string', boolean: 'bool' } as const;
 
 /** What InfluxDB keeps about itself. */
-const ownDatabases: ReadonlySet<unknown> = new Set(['_internal', '_monitoring', '_tasks']);
+const internalDatabases: ReadonlySet<unknown> = new Set(['_internal', '_monitoring', '_tasks']);
 
 /** The retention policies that tasks can get points from. */
 interface Sources {
@@ -54,7 +54,13 @@ export async function recentInInflux(
     if (!fields.ok) return fields;
     if (fields.value.length === 0) continue;
 
-    const lines = await recentLines(ask, { version, place, seconds, names, integers: integerFields(fields.value) });
+    const lines = await fetchRecentLines(ask, {
+      version,
+      place,
+      seconds,
+      names,
+      integers: integerFields(fields.value),
+    });
     if (!lines.ok) return lines;
     if (lines.value !== '') writes.push({ ...place, lines: lines.value });
   }
@@ -62,29 +68,33 @@ export async function recentInInflux(
 }
 
 /**
- * Lists the measurements, with their fields and tags. InfluxDB 2 needs a SELECT for each one's tags. With `ofRule`, those
+ * Lists the measurements, with their fields and tags. InfluxDB 2 needs a SELECT for each one's tags. With `ruleMeasurements`, those
  * read only the last day and keep to the budget, and the rule's own measurements come first.
  */
 export async function storedInInflux(
   ask: AskInflux,
-  ofRule?: readonly string[],
+  ruleMeasurements?: readonly string[],
 ): Promise<Result<StoredMeasurement[], string>> {
   const sources = await findSources(ask);
   if (!sources.ok) return sources;
 
   const { version, places } = sources.value;
-  const during = ofRule && 'time > now() - 1d';
+  const during = ruleMeasurements && 'time > now() - 1d';
   const stored: StoredMeasurement[] = [];
   // Each place keeps a query for each of the rule's own measurements.
-  let spareQueries = ruleBudget.queries - places.length * (ofRule?.length ?? 0);
+  let spareQueries = ruleBudget.queries - places.length * (ruleMeasurements?.length ?? 0);
 
   for (const place of places) {
     const fields = await ask(fieldKeysStatement(version, place, ['/.*/']));
     if (!fields.ok) return fields;
 
-    const wanted = fields.value.filter(
-      ({ name }) => ofRule === undefined || ofRule.includes(name) || spareQueries-- > 0,
-    );
+    const wanted = fields.value.filter(({ name }) => {
+      if (ruleMeasurements === undefined || ruleMeasurements.includes(name)) return true;
+
+      spareQueries -= 1;
+      return spareQueries >= 0;
+    });
+
     const tagSeries = [];
     for (const statement of tagKeysStatements(version, place, ['/.*/'], wanted, during)) {
       const tags = await ask(statement);
@@ -111,25 +121,25 @@ async function findSources(ask: AskInflux): Promise<Result<Sources, string>> {
     const version = versionWithoutSubscriptions(subscriptions.error);
     if (version === null) return subscriptions;
 
-    const places = await allPlaces(ask, version);
+    const places = await fetchAllPlaces(ask, version);
     return places.ok ? ok({ version, places: places.value }) : places;
   }
 
   const places = new Map(
     subscriptions.value
-      .filter(({ database }) => !ownDatabases.has(database))
+      .filter(({ database }) => !internalDatabases.has(database))
       .map(({ database: db, retentionPolicy: rp }) => [JSON.stringify([db, rp]), { db, rp }]),
   );
   return ok({ version: 1, places: [...places.values()] });
 }
 
-async function allPlaces(ask: AskInflux, version: InfluxVersion): Promise<Result<readonly Place[], string>> {
+async function fetchAllPlaces(ask: AskInflux, version: InfluxVersion): Promise<Result<readonly Place[], string>> {
   const databases = await ask('SHOW DATABASES');
   if (!databases.ok) return databases;
 
   const places: Place[] = [];
   for (const [name] of databases.value.flatMap(({ values }) => values)) {
-    if (ownDatabases.has(name)) continue;
+    if (internalDatabases.has(name)) continue;
 
     const db = String(name);
     if (version === 3) {
@@ -156,7 +166,7 @@ interface RecentQuestion {
   readonly integers: ReadonlySet<string>;
 }
 
-async function recentLines(
+async function fetchRecentLines(
   ask: AskInflux,
   { version, place, seconds, names, integers }: RecentQuestion,
 ): Promise<Result<string, string>> {
@@ -166,24 +176,34 @@ async function recentLines(
     `SELECT * FROM ${sources} WHERE time > now() - ${seconds}s GROUP BY * ORDER BY time DESC ${limits}`,
   );
   if (!series.ok) return series;
+
   const points: { readonly timeNs: bigint; readonly line: string }[] = [];
   for (const { name, tags = {}, columns, values } of series.value) {
     const key = [escaped(name, /[, ]/g), ...Object.entries(tags).flatMap(tagText)].join(',');
+    const isInteger = (column: string): boolean => integers.has(`${name}\n${column}`);
+
     for (const row of values) {
       const timeNs = parseRfc3339(String(row[columns.indexOf('time')]));
       if (timeNs === undefined) return err(`InfluxDB returned a point without a time in ${name}`);
-      const fields = columns.flatMap((column, index) => {
-        const value = row[index];
-        if (column === 'time' || value === null || value === undefined) return [];
-
-        const isInteger = integers.has(`${name}\n${column}`);
-        return [`${escaped(column, /[, =]/g)}=${valueText(value, isInteger)}`];
-      });
-      points.push({ timeNs, line: `${key} ${fields.join(',')} ${timeNs}\n` });
+      points.push({ timeNs, line: `${key} ${fieldsText(columns, row, isInteger)} ${timeNs}\n` });
     }
   }
-  points.sort((a, b) => (a.timeNs < b.timeNs ? -1 : a.timeNs > b.timeNs ? 1 : 0));
+
+  points.sort((a, b) => Number(a.timeNs - b.timeNs));
   return ok(points.map(({ line }) => line).join(''));
+}
+
+function fieldsText(
+  columns: readonly string[],
+  row: readonly unknown[],
+  isInteger: (column: string) => boolean,
+): string {
+  const fields = columns.flatMap((column, index) => {
+    const value = row[index];
+    if (column === 'time' || value === null || value === undefined) return [];
+    return [`${escaped(column, /[, =]/g)}=${valueText(value, isInteger(column))}`];
+  });
+  return fields.join(',');
 }
 
 /**

@@ -16,13 +16,13 @@ import { isSameAddress, judgeSubscriptions, type Surroundings } from './subscrip
 import {
   createStatement,
   dropStatement,
-  dropSubscription,
   listSubscriptions,
   fetchSentCounts,
   sentKey,
   withoutLogin,
   type FullSubscription,
 } from '../../watch/subscriptions.ts';
+import { dropEach } from './unsubscribe.ts';
 
 const probeMs = 3_000;
 
@@ -30,20 +30,28 @@ export async function readSubscriptions(
   lab: Lab,
   url: string | null,
 ): Promise<Result<RequestOutput<'data.subscriptions'>, LabError>> {
-  const influx = addressOf(lab, url);
+  const influx = influxAddress(lab, url);
   if (!influx.ok) return influx;
+
   const startedAt = performance.now();
-  const version = await versionOf(influx.value);
+  const version = await fetchVersion(influx.value);
   if (!version.ok) return failure('unreachable', version.error);
+
   const tookMs = performance.now() - startedAt;
   const listed = await listSubscriptions(influx.value);
   if (!listed.ok) return failure('refused', listed.error);
-  const [surroundings, counts] = await Promise.all([surroundingsOf(lab, listed.value), fetchSentCounts(influx.value)]);
+
+  const [surroundings, counts] = await Promise.all([
+    fetchSurroundings(lab, listed.value),
+    fetchSentCounts(influx.value),
+  ]);
+
   const judged = judgeSubscriptions(listed.value, surroundings);
   const subscriptions = listed.value.flatMap((subscription, index) => {
     const { database, retentionPolicy, name, destinations } = subscription;
     const verdict = judged[index];
     if (verdict === undefined) return [];
+
     const details = {
       dropStatement: dropStatement(subscription),
       createStatement: createStatement(subscription),
@@ -58,21 +66,18 @@ export async function dropSubscriptions(
   lab: Lab,
   { url, subscriptions }: RequestInput<'data.dropSubscriptions'>,
 ): Promise<Result<number, LabError>> {
-  const influx = addressOf(lab, url);
+  const influx = influxAddress(lab, url);
   if (!influx.ok) return influx;
+
   const { hostname, port, protocol } = new URL(influx.value);
-  const program = `influx -host ${shellWord(hostname)}${port === '' ? '' : ` -port ${port}`}${protocol === 'https:' ? ' -ssl' : ''}`;
-  for (const subscription of subscriptions) {
-    const dropped = await lab.act(`${program} -execute ${shellWord(dropStatement(subscription))}`, async () => {
-      const done = await dropSubscription(influx.value, subscription);
-      return done.ok ? done : failure('refused', done.error);
-    });
-    if (!dropped.ok) return dropped;
-  }
-  return ok(subscriptions.length);
+  const words = ['influx', '-host', shellWord(hostname)];
+  if (port !== '') words.push('-port', port);
+  if (protocol === 'https:') words.push('-ssl');
+
+  return dropEach(lab, influx.value, subscriptions, words.join(' '));
 }
 
-function addressOf(lab: Lab, url: string | null): Result<string, LabError> {
+function influxAddress(lab: Lab, url: string | null): Result<string, LabError> {
   const influx = url ?? influxUrl(lab.plan);
   if (influx === null) return failure('wrong-state', 'this lab has no InfluxDB; type the address of one');
   if (/^https?:\/\/[^/]/.test(influx) && URL.canParse(influx)) return ok(influx.replace(/\/$/, ''));
@@ -82,57 +87,61 @@ function addressOf(lab: Lab, url: string | null): Result<string, LabError> {
 /**
  * Returns the InfluxDB version. On failure, the error says whether the host name, port, login or version is at fault.
  */
-async function versionOf(influx: string): Promise<Result<string, string>> {
+async function fetchVersion(influx: string): Promise<Result<string, string>> {
   const answer = await httpCall(`${influx}/ping`, { timeoutMs: probeMs });
   const at = withoutLogin(influx);
-  if (!answer.ok) return err(`${whatFailed(answer.error)} (${at}: ${answer.error})`);
+  if (!answer.ok) return err(`${explainNetworkError(answer.error)} (${at}: ${answer.error})`);
+
   const version = answer.value.headers['x-influxdb-version'];
   if (typeof version !== 'string') return err(`${at} responded, but it is not an InfluxDB server.`);
+
   // InfluxDB 2 and later have no subscriptions.
   return /^v?[2-9]/.test(version) ? err(`${at} is InfluxDB ${version}. Only 1.x has subscriptions.`) : ok(version);
 }
 
-function whatFailed(error: string): string {
+function explainNetworkError(error: string): string {
   if (/ENOTFOUND|EAI_AGAIN/.test(error)) return 'The hostname could not be resolved.';
   if (error.includes('ECONNREFUSED')) return 'Nothing is listening on this port.';
   if (/certificate|SSL|TLS/i.test(error)) return 'The secure connection failed.';
   return 'The address is not responding.';
 }
 
-async function surroundingsOf(lab: Lab, subscriptions: readonly FullSubscription[]): Promise<Surroundings> {
+async function fetchSurroundings(lab: Lab, subscriptions: readonly FullSubscription[]): Promise<Surroundings> {
   const shown = lab.store.state.members;
   const members = lab.plan.members.map((member) => {
     const state = shown.find(({ name }) => name === member.name);
     return { name: member.name, id: state?.id ?? null, api: apiOf(member), isRunning: state?.process === 'running' };
   });
-  const foreign = new Set(
-    subscriptions
-      .flatMap(({ destinations }) => destinations)
-      .filter((one) => one.startsWith('http') && !members.some(({ api }) => isSameAddress(api, one))),
-  );
-  const probes = await Promise.all([...foreign].map(async (one) => [one, await problemOf(one)] as const));
-  return { members, removed: await removedMembers(lab.plan), probes: new Map(probes) };
+
+  const isMember = (destination: string): boolean => members.some(({ api }) => isSameAddress(api, destination));
+  const destinations = new Set(subscriptions.flatMap((subscription) => subscription.destinations));
+  const foreign = [...destinations].filter((destination) => destination.startsWith('http') && !isMember(destination));
+  const probes = await Promise.all(foreign.map(async (address) => [address, await probeDestination(address)] as const));
+
+  return { members, removed: await findRemovedMembers(lab.plan), probes: new Map(probes) };
 }
 
 /** Finds removed members through their folders, which stay in the lab and contain their old addresses. */
-async function removedMembers({ dir, members }: Plan): Promise<Surroundings['removed']> {
+async function findRemovedMembers({ dir, members }: Plan): Promise<Surroundings['removed']> {
   const entries = await readdir(dir, { withFileTypes: true });
   const names = entries
     .filter((entry) => entry.isDirectory() && !members.some(({ name }) => name === entry.name))
     .map(({ name }) => name);
-  const found = names.map(async (name) => {
+
+  const removed = names.map(async (name) => {
     const text = await readFile(labFiles.memberConfig(dir, name)).then(
       (bytes) => decodeFile(bytes).text,
       () => '',
     );
+
     const address = /^\[http\]\s+bind-address = "([^"]+)"/m.exec(text)?.[1];
     return address === undefined ? [] : [{ name, api: `http://${address}` }];
   });
-  return (await Promise.all(found)).flat();
+  return (await Promise.all(removed)).flat();
 }
 
 /** Returns null if anything responds at this address, otherwise the reason for the failure. */
-async function problemOf(destination: string): Promise<string | null> {
+async function probeDestination(destination: string): Promise<string | null> {
   const answer = await httpCall(`${destination}${basePath}${pingPath}`, { timeoutMs: probeMs });
   return answer.ok ? null : answer.error;
 }

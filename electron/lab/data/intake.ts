@@ -24,10 +24,10 @@ export interface IntakeOptions {
   readonly onTrouble: (message: string) => void;
 }
 
-interface Audience {
-  /** If it leaves out a member, the points go straight to the others. */
+interface Recipients {
+  /** The members that get the points. If some are left out, the points bypass InfluxDB, which would send them to all. */
   readonly only?: readonly string[];
-  /** Only queries see the points that it refuses. */
+  /** Whether the members get these points. If not, only queries see them. */
   readonly isForwarded?: (write: TimedLines) => boolean;
 }
 
@@ -49,13 +49,13 @@ export class Intake {
     return [...this.#queues.values()].reduce((sum, queue) => sum + queue.waitingSeconds, 0);
   }
 
-  /** For lines that the lab has made. They don't wait for the store, so a long query delays no sample data. */
+  /** Stores and forwards lines that the lab has made. They don't wait for the store, so no long query delays them. */
   play(write: TimedLines): Outcomes {
     void this.keep(write);
     return this.#forward([write]);
   }
 
-  /** Only queries see these points. */
+  /** Stores points without forwarding them, so that only queries see them. */
   async keep(write: TimedLines): Promise<void> {
     const kept = await this.#options.store('keep', write);
     const trouble = kept.ok ? kept.value : kept.error;
@@ -64,17 +64,21 @@ export class Intake {
     this.#lastTrouble = trouble;
   }
 
-  /** For what a user or a task has written. */
+  /** Stores and then forwards what a user or a task has written. `error` describes an invalid line. */
   async take(
     write: RawWrite,
-    { only, isForwarded = () => true }: Audience = {},
+    { only, isForwarded = () => true }: Recipients = {},
   ): Promise<Result<{ readonly error: string | null; readonly outcomes: Outcomes }, string>> {
     const influx = this.#options.influx();
     const policy = write.rp === '' && influx !== null ? await influx.defaultPolicy(write.db) : ok(write.rp);
-    const stored = policy.ok ? await this.#options.store('write', { ...write, rp: policy.value }) : policy;
+    if (!policy.ok) return policy;
+
+    const stored = await this.#options.store('write', { ...write, rp: policy.value });
     if (!stored.ok) return stored;
-    this.#options.onWritten(stored.value.counts);
-    return ok({ error: stored.value.error, outcomes: this.#forward(stored.value.writes.filter(isForwarded), only) });
+
+    const { counts, error, writes } = stored.value;
+    this.#options.onWritten(counts);
+    return ok({ error, outcomes: this.#forward(writes.filter(isForwarded), only) });
   }
 
   close(): void {
@@ -82,12 +86,16 @@ export class Intake {
   }
 
   #forward(writes: readonly TimedLines[], only?: readonly string[]): Outcomes {
-    const [members, influx] = [this.#options.members(), this.#options.influx()];
+    const members = this.#options.members();
+    const influx = this.#options.influx();
+
+    // A receiver that has gone down misses what was waiting for it.
     for (const [name, queue] of this.#queues) {
       if (name === influx?.name || members.some((one) => one.name === name)) continue;
       queue.clear();
       this.#queues.delete(name);
     }
+
     const chosen = members.filter(({ name }) => only?.includes(name) ?? true);
     const receivers = influx !== null && chosen.length === members.length ? [influx] : chosen;
     return new Map(receivers.map((receiver) => [receiver.name, this.#sendAll(receiver, writes)]));
@@ -96,7 +104,7 @@ export class Intake {
   async #sendAll({ name, send }: Receiver, writes: readonly TimedLines[]): Promise<Sent> {
     const queue = this.#queues.get(name) ?? new WriteQueue(send);
     this.#queues.set(name, queue);
-    const all = await queue.add(writes);
-    return all.find((sent) => !isTaken(sent)) ?? ok({ status: 204, body: '' });
+    const results = await queue.add(writes);
+    return results.find((sent) => !isTaken(sent)) ?? ok({ status: 204, body: '' });
   }
 }

@@ -26,6 +26,7 @@ const titles = {
   url: 'InfluxDB',
 } as const;
 
+/** The state of a data source that has not been started yet. */
 export function dataShown(plan: Plan): DataSource {
   const { data } = plan;
   const generated = data.kind === 'generator' || data.kind === 'spawn';
@@ -62,15 +63,19 @@ export class LabData {
   async prepare(): Promise<Result<string, string>> {
     const { plan } = this.context;
     this.show({ ...dataShown(plan), state: plan.data.kind === 'none' ? 'off' : 'starting' });
+
     if (plan.data.kind === 'url') {
       const answer = await httpCall(`${plan.data.url.replace(/\/$/, '')}/ping`);
       return answer.ok
         ? ok(`${plan.data.url} is responding`)
         : { ok: false, error: `${plan.data.url} is not responding: ${answer.error}` };
     }
+
     if (plan.data.kind !== 'spawn' || plan.influx === null) return ok('');
+
     const started = await this.startInflux();
     if (!started.ok) return started;
+
     const created = await createDatabase(plan.influx);
     return created.ok ? ok(`http://127.0.0.1:${plan.influx.http}`) : created;
   }
@@ -79,8 +84,10 @@ export class LabData {
   async startInflux(): Promise<Result<void, string>> {
     const { plan, supervisor } = this.context;
     if (plan.data.kind !== 'spawn' || plan.influx === null) return err('this lab has no influxd of its own');
+
     const program = findInfluxd();
     if (!program.ok) return program;
+
     const started = await supervisor.start(influxSpec(plan.dir, plan.influx, program.value));
     return started.ok ? started : err(`influxd did not start: ${started.error}`);
   }
@@ -88,13 +95,13 @@ export class LabData {
   /** Call this when the members are running and data may be sent. */
   begin(): void {
     const { data } = this.context.plan;
-    if (data.kind === 'generator' || data.kind === 'spawn') this.started().addHosts();
+    if (data.kind === 'generator' || data.kind === 'spawn') this.ensureGenerator().addHosts();
     if (data.kind !== 'none') this.show({ ...this.context.store.state.data, state: 'running' });
   }
 
-  /** Without `seconds`, it is written until it is stopped. */
+  /** Starts writing series that the user has described, for `seconds` or until they are stopped. */
   startSeries(described: DescribedSeries, seconds?: number): Result<void, LabError> {
-    const { series } = this.started();
+    const { series } = this.ensureGenerator();
     const started = series.start(described, Date.now(), seconds);
     if (!started.ok) return failure('invalid-input', started.error);
     this.context.store.change({ part: 'series', value: series.shown });
@@ -107,43 +114,55 @@ export class LabData {
       const names = series?.shown.map((one) => one.name).join(', ') || 'none';
       return failure('not-found', `the lab writes no series ${name}; it writes ${names}`);
     }
+
     this.context.store.change({ part: 'series', value: series.shown });
     return ok(undefined);
   }
 
-  private started(): Generator {
+  /** Starts the generator if it isn't running yet. */
+  private ensureGenerator(): Generator {
     this.generator ??= new Generator({
       play: (write) => this.points.intake.play(write),
       areHostsOff: () => this.production.isFollowing,
-      onSecond: (at, points) => {
-        for (const name of this.generator?.series.finished ?? []) this.stopSeries(name);
-        // The state describes the lab's data source, which the user's series alone are not.
-        if (this.generator?.hasHosts !== true) return;
-        const { data: before } = this.context.store.state;
-        const lastPointAt = points > 0 ? at : before.lastPointAt;
-        const value = { ...before, ...this.generator.shown, pointsPerSecond: points, lastPointAt };
-        this.context.store.changeRoutinely({ part: 'data', value });
-        this.rules.follow(value.hosts.map(({ incident }) => incident).filter(isIncidentRule), at);
-      },
+      onSecond: (at, points) => this.afterSecond(at, points),
     });
     return this.generator;
   }
 
-  /** For the incident of a rule, the answer says what the lab has changed so that it pages soon. */
+  private afterSecond(at: number, points: number): void {
+    for (const name of this.generator?.series.finished ?? []) this.stopSeries(name);
+
+    // The state describes the lab's data source, which the user's series alone are not.
+    if (this.generator?.hasHosts !== true) return;
+
+    const { data: before } = this.context.store.state;
+    const lastPointAt = points > 0 ? at : before.lastPointAt;
+    const value = { ...before, ...this.generator.shown, pointsPerSecond: points, lastPointAt };
+    this.context.store.changeRoutinely({ part: 'data', value });
+
+    const activeRules = value.hosts.map(({ incident }) => incident).filter(isIncidentRule);
+    this.rules.follow(activeRules, at);
+  }
+
+  /** Begins a host's incident, or ends it with null. `note` says what the lab has changed so that its rule pages soon. */
   async incident(host: string, incident: Incident | null): Promise<Result<RequestOutput<'data.incident'>, LabError>> {
-    const canBegin = this.change(() => (hosts.includes(host) ? ok(undefined) : noHost(host)));
+    const canBegin = this.changeSampleData(() => (hosts.includes(host) ? ok(undefined) : noHost(host)));
     if (!canBegin.ok) return canBegin;
+
     const prepared = isIncidentRule(incident) ? await this.rules.prepare(incident) : null;
     if (prepared?.ok === false) return failure('refused', prepared.error);
+
     // A deadman misses only the hosts that it has seen.
     if (incident === 'host_silent' && prepared?.value.hasRestarted === true) await pause((inputSeconds + 1) * 1_000);
-    const begun = this.change((generator) => (generator.setIncident(host, incident) ? ok(undefined) : noHost(host)));
+    const begun = this.changeSampleData((generator) =>
+      generator.setIncident(host, incident) ? ok(undefined) : noHost(host),
+    );
     return begun.ok ? ok(prepared && { note: prepared.value.note }) : begun;
   }
 
   /** Makes one host's sample data follow a pattern, such as a spike or a gap. Pass `all` to change every host. */
   shape(host: string, shape: Shape, afterSeconds: number): Result<void, LabError> {
-    return this.change((generator) => {
+    return this.changeSampleData((generator) => {
       const changed = (host === 'all' ? hosts : [host]).map((one) => generator.setShape(one, shape, afterSeconds));
       return changed.every(Boolean) ? ok(undefined) : noHost(host);
     });
@@ -154,7 +173,7 @@ export class LabData {
    */
   async pause(isPaused: boolean): Promise<Result<void, LabError>> {
     if (!isPaused && this.context.plan.data.kind === 'none') await this.turnOn();
-    return this.change((generator) => {
+    return this.changeSampleData((generator) => {
       generator.pause(isPaused);
       return ok(undefined);
     });
@@ -162,10 +181,10 @@ export class LabData {
 
   /** Call this when the plan names another source for the sample data. */
   sourceChanged(): void {
-    const { kind, title, url, hosts: all } = dataShown(this.context.plan);
-    const known = this.generator?.hasHosts === true ? this.generator.shown.hosts : null;
-    this.show({ ...this.context.store.state.data, kind, title, url, hosts: known ?? all });
-    if (known === null) this.begin();
+    const { kind, title, url, hosts: plannedHosts } = dataShown(this.context.plan);
+    const generatedHosts = this.generator?.hasHosts === true ? this.generator.shown.hosts : null;
+    this.show({ ...this.context.store.state.data, kind, title, url, hosts: generatedHosts ?? plannedHosts });
+    if (generatedHosts === null) this.begin();
   }
 
   private async turnOn(): Promise<void> {
@@ -189,11 +208,12 @@ export class LabData {
     return { value: this.points.intake.waitingSeconds, limit: longestWaitSeconds * this.context.plan.members.length };
   }
 
-  private change(work: (generator: Generator) => Result<void, LabError>): Result<void, LabError> {
+  private changeSampleData(work: (generator: Generator) => Result<void, LabError>): Result<void, LabError> {
     if (this.generator?.hasHosts !== true)
       return failure('wrong-state', 'this lab generates no sample data, so there is nothing to change');
     if (this.production.isFollowing)
       return failure('wrong-state', "the sample hosts are off while the lab follows production's data");
+
     const changed = work(this.generator);
     this.show({ ...this.context.store.state.data, ...this.generator.shown });
     return changed;

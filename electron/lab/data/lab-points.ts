@@ -1,4 +1,7 @@
-/** Wires the parts that carry a running lab's points: its store, its intake and its address. */
+/**
+ * Creates and connects the parts that carry a running lab's points: the process that stores them, the intake that
+ * forwards them, and the HTTP address at which applications write and query.
+ */
 import { Agent } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { TimedLines } from '../../../member/api/lab-store.ts';
@@ -11,13 +14,13 @@ import { isOwnCall } from '../access/own-call.ts';
 import { apiOf, type LabContext } from '../lab-context.ts';
 import { influxUrl } from '../provisioning/member-config.ts';
 import { Intake, isTaken, type Receiver } from './intake.ts';
-import { OwnInflux } from './own-influx.ts';
-import { OwnRate } from './own-rate.ts';
+import { LabInflux } from './lab-influx.ts';
+import { PointRate } from './point-rate.ts';
 import { StoreProcess, type AskStore } from './store-process.ts';
 import { WriteAddress } from './write-address.ts';
 import type { Sent } from './write-queue.ts';
 
-const typedWaitMs = 5_000;
+const typedLinesTimeoutMs = 5_000;
 /** A frozen member still reads a write that has timed out here, so a timeout would leave it open whether it has the points. */
 const longestFreezeMs = 24 * 3_600_000;
 
@@ -25,14 +28,14 @@ export class LabPoints {
   readonly ask: AskStore;
   readonly intake: Intake;
   readonly address: WriteAddress;
-  readonly rate: OwnRate;
+  readonly rate: PointRate;
   /** True from the first point of production's data until the lab stops. */
   holdsProduction = false;
   readonly #context: LabContext;
   readonly #store: StoreProcess;
   // With a timeout, an idle connection is closed here before the receiver closes it under a write.
   readonly #agent = new Agent({ keepAlive: true, timeout: 4_000 });
-  #influx: OwnInflux | null = null;
+  #influx: LabInflux | null = null;
   #isClosed = false;
 
   constructor(context: LabContext) {
@@ -41,20 +44,24 @@ export class LabPoints {
       // A write that the stop cuts short is no loss, because the store's points end with the lab.
       if (!this.#isClosed) journal.write({ kind: 'trouble', message });
     };
+
     this.#context = context;
     this.#store = new StoreProcess(programs.labStore, onTrouble);
     this.ask = this.#store.ask;
-    this.rate = new OwnRate((own) => {
+
+    this.rate = new PointRate((own) => {
       const { own: _before, ...data } = state.state.data;
       state.changeRoutinely({ part: 'data', value: own === undefined ? data : { ...data, own } });
     });
-    const shared = { store: this.ask, influx: () => this.#ownInflux() };
+
+    const shared = { store: this.ask, influx: () => this.#labInflux() };
     this.intake = new Intake({
       ...shared,
       members: () => this.#members(),
       onWritten: (counts) => this.rate.add(counts),
       onTrouble,
     });
+
     this.address = new WriteAddress({
       ...shared,
       intake: this.intake,
@@ -66,24 +73,31 @@ export class LabPoints {
     });
   }
 
-  /** Sends lines that the user has typed. */
+  /** Sends lines that the user has typed. Returns each member's error, which is null if it has accepted them. */
   async write({ members, db, rp, lines }: RequestInput<'data.write'>): Promise<RequestOutput<'data.write'>> {
-    const takers = this.#members().map(({ name }) => name);
+    const receivers = this.#members().map(({ name }) => name);
     const taken = await this.intake.take(
       { db, rp, body: Buffer.from(lines), precision: 'n', allowsPartial: true },
       { only: members },
     );
-    const late = pause(typedWaitMs, err(`no response within ${typedWaitMs / 1_000} s`), { ref: false });
-    const errorOf = async (name: string): Promise<string | null> => {
+
+    const timeout = pause(typedLinesTimeoutMs, err(`no response within ${typedLinesTimeoutMs / 1_000} s`), {
+      ref: false,
+    });
+
+    const awaitError = async (name: string): Promise<string | null> => {
       if (!this.#context.plan.members.some((one) => one.name === name)) return `there is no ${name} in this lab`;
       if (!taken.ok) return taken.error;
+
       const { outcomes, error } = taken.value;
       const outcome = outcomes.get(name) ?? outcomes.get('influxd');
-      if (outcome === undefined || !takers.includes(name)) return `${name} is not running`;
-      const sent = await Promise.race([outcome, late]);
-      return isTaken(sent) ? error : sent.ok ? sent.value.body.trim() : sent.error;
+      if (outcome === undefined || !receivers.includes(name)) return `${name} is not running`;
+
+      const sent = await Promise.race([outcome, timeout]);
+      if (!sent.ok) return sent.error;
+      return isTaken(sent) ? error : sent.value.body.trim();
     };
-    return Promise.all(members.map(async (member) => ({ member, error: await errorOf(member) })));
+    return Promise.all(members.map(async (member) => ({ member, error: await awaitError(member) })));
   }
 
   /** Call this after the members have stopped, because they write until then. */
@@ -101,11 +115,12 @@ export class LabPoints {
       .map((member) => ({ name: member.name, send: (write) => this.#post(apiOf(member), write) }));
   }
 
-  #ownInflux(): OwnInflux | null {
+  #labInflux(): LabInflux | null {
     const url = this.#context.plan.data.kind === 'spawn' ? influxUrl(this.#context.plan) : null;
-    return url === null
-      ? null
-      : (this.#influx ??= new OwnInflux(url, this.#context, (write) => this.#post(url, write)));
+    if (url === null) return null;
+
+    this.#influx ??= new LabInflux(url, this.#context, (write) => this.#post(url, write));
+    return this.#influx;
   }
 
   #post(url: string, { db, rp, lines }: TimedLines): Promise<Sent> {

@@ -1,4 +1,7 @@
-/** Lets a copy follow production's InfluxDB. Only the program that reads it gets the address and the login, and no member does. */
+/**
+ * Plays the points of production's InfluxDB into a lab that has copied production's tasks. A helper program reads
+ * them. Only that program gets the address and the login, and no member does.
+ */
 import type {
   FollowCost,
   FollowedRound,
@@ -14,7 +17,7 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { listCountedTaskDefinitions } from '../../../member/api/routes/definitions.ts';
 import { clientOf, runningMembers, type LabContext } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
-import { outputOf } from '../processes/run-program.ts';
+import { runForOutput } from '../processes/run-program.ts';
 import { influxUrl } from '../provisioning/member-config.ts';
 import { Follower, rangeAt, type Round } from './follower.ts';
 import type { LabPoints } from './lab-points.ts';
@@ -49,12 +52,15 @@ export class ProductionData {
   }
 
   async start(source: FollowSource): Promise<Result<FollowCost, LabError>> {
-    const [{ store }, points] = [this.#context, this.#points];
+    const { store } = this.#context;
+    const points = this.#points;
     this.stop();
+
     this.#follower = new Follower({
       read: async (round, signal) => {
         const read = await this.#read(source, round, signal);
         if (read.ok) points.holdsProduction = true;
+
         // Production may have hosts with the same names.
         if (read.ok && round.step === 'first' && !signal.aborted)
           void points.ask('forget', sampleSeries(store.state.data));
@@ -70,6 +76,7 @@ export class ProductionData {
           value: { ...store.state.data, following: { ...state, from: new URL(source.influx).origin } },
         }),
     });
+
     const started = await this.#follower.start();
     return started.ok ? started : failure('refused', started.error);
   }
@@ -81,10 +88,10 @@ export class ProductionData {
   /** A described series takes the place of production's series with the same tags. */
   #play(due: readonly FollowedSecond[]): void {
     this.#points.rate.add(due.map(({ db, rp, name, lines }) => ({ db, rp, name, points: lines.length })));
-    for (const same of grouped(due, ({ db, rp }) => JSON.stringify([db, rp])).values()) {
-      const { db, rp } = present(same[0], 'a write');
+    for (const seconds of grouped(due, ({ db, rp }) => JSON.stringify([db, rp])).values()) {
+      const { db, rp } = present(seconds[0], 'a write');
       const replaced = this.#describedKeys({ db, rp });
-      const lines = same
+      const lines = seconds
         .flatMap((one) => one.lines)
         .filter((line) => !replaced.some((key) => line.startsWith(`${key} `)));
       if (lines.length > 0) this.#points.intake.play({ db, rp, lines: lines.join('') });
@@ -101,19 +108,21 @@ export class ProductionData {
       return err(
         "this lab has an InfluxDB, and production's data must stay in memory. Copy the connection into a new lab",
       );
+
     const copies = await this.#listTasks();
-    const tasks = [
-      ...new Map(
-        copies.map(({ id: task, script, dbrps, vars }) => [task + script, { task, script, dbrps, vars }]),
-      ).values(),
-    ];
+    const versions = copies.map(({ id: task, script, dbrps, vars }) => ({ task, script, dbrps, vars }));
+    const tasks = distinctBy(versions, ({ task, script }) => task + script);
     if (tasks.length === 0) return err('no member that answers has an enabled task');
-    const printed = await outputOf([programs.backtest], { ...source, ...round, tasks } satisfies FollowJob, signal);
+
+    const printed = await runForOutput([programs.backtest], { ...source, ...round, tasks } satisfies FollowJob, signal);
     if (!printed.ok) return printed;
+
     const answer = JSON.parse(printed.value) as FollowedRound | { readonly message: string };
     if ('message' in answer) return err(answer.message);
-    const all = [...(round.step === 'next' ? idleTasks(copies) : []), ...answer.cost.unfed];
-    return ok({ ...answer, cost: { ...answer.cost, unfed: [...new Map(all.map((one) => [one.task, one])).values()] } });
+
+    const idle = round.step === 'next' ? idleTasks(copies) : [];
+    const unfed = distinctBy([...idle, ...answer.cost.unfed], ({ task }) => task);
+    return ok({ ...answer, cost: { ...answer.cost, unfed } });
   }
 
   async #listTasks(): Promise<readonly CountedTask[]> {
@@ -129,21 +138,27 @@ export class ProductionData {
   }
 }
 
+/** Of the items with the same key, keeps the last. */
+function distinctBy<T>(items: readonly T[], key: (item: T) => string): T[] {
+  return [...new Map(items.map((item) => [key(item), item])).values()];
+}
+
 /** The tasks whose `from` and `query` nodes have passed nothing on, on any member. */
 function idleTasks(copies: readonly CountedTask[]): readonly UnfedTask[] {
-  return [...grouped(copies, ({ id }) => id)].flatMap(([task, own]) => {
-    const sources = own
-      .flatMap(({ stats }) => Object.entries(stats?.['node-stats'] ?? {}))
-      .filter(([name]) => /^(from|query)/.test(name));
-    if (sources.some(([, { emitted = 0 }]) => emitted > 0)) return [];
-    if (sources.length === 0) return [{ task, reason: 'it is not running. Tasks shows why' }];
-    if (own[0]?.type === 'stream') return [{ task, reason: 'no point has passed its from() yet' }];
-    const isFailing = sources.some(([, { errors = 0 }]) => errors > 0);
-    return [
-      {
-        task,
-        reason: isFailing ? 'its query fails. Tasks shows why' : 'its query has not run yet, or has found no rows',
-      },
-    ];
+  return [...grouped(copies, ({ id }) => id)].flatMap(([task, copiesOfTask]) => {
+    const reason = whyIdle(copiesOfTask);
+    return reason === null ? [] : [{ task, reason }];
   });
+}
+
+/** Null if one of these copies of a task has got data. */
+function whyIdle(copies: readonly CountedTask[]): string | null {
+  const nodes = copies.flatMap(({ stats }) => Object.entries(stats?.['node-stats'] ?? {}));
+  const sources = nodes.filter(([name]) => /^(from|query)/.test(name)).map(([, counters]) => counters);
+
+  if (sources.some(({ emitted = 0 }) => emitted > 0)) return null;
+  if (sources.length === 0) return 'it is not running. Tasks shows why';
+  if (copies[0]?.type === 'stream') return 'no point has passed its from() yet';
+  if (sources.some(({ errors = 0 }) => errors > 0)) return 'its query fails. Tasks shows why';
+  return 'its query has not run yet, or has found no rows';
 }

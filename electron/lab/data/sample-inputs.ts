@@ -18,20 +18,20 @@ import {
 
 const gib = 1024 ** 3;
 
-/** A value over time, as the notation writes it. `scale` turns a level into a field's value. */
-type Course = (scale: (level: number) => string) => string;
+/** A percentage over time, in the notation for described series. `scale` turns a percentage into a field's value. */
+type Curve = (scale: (level: number) => string) => string;
 
 const steady =
-  (level: number): Course =>
+  (level: number): Curve =>
   (scale) =>
     scale(level);
 const wave =
-  (low: number, high: number): Course =>
+  (low: number, high: number): Curve =>
   (scale) =>
     `${scale(low)} to ${scale(high)} over 7m, to ${scale(low)} over 4m, repeat`;
 
 /** The fields of something that fills up. They agree with each other, because all follow one percentage. */
-function usage(percent: Course, total: number, [used, free]: readonly [string, string], prefix = '') {
+function usage(percent: Curve, total: number, [used, free]: readonly [string, string], prefix = '') {
   return {
     [`${prefix}total`]: `${total}i`,
     [used]: percent((level) => `${Math.round((total * level) / 100)}i`),
@@ -42,21 +42,26 @@ function usage(percent: Course, total: number, [used, free]: readonly [string, s
 
 type Input = readonly [key: string, fields: Readonly<Record<string, string>>];
 
-/** `n` is the host's number, from 0. */
-function resourcesOf(n: number, incident: Incident | null): readonly Input[] {
-  const memory = incident === 'memory_full' ? steady(97) : wave(38 + 3 * n, 46 + 3 * n);
-  const filling: Course = (scale) => `${scale(62)} to ${scale(100)} over 80m`;
-  const space =
-    incident === 'disk_filling' ? filling : incident === 'disk_full' ? steady(97) : wave(35 + 3 * n, 35.1 + 3 * n);
-  const inodes = steady(incident === 'inodes_full' ? 99 : 12 + n);
+function diskCurve(hostIndex: number, incident: Incident | null): Curve {
+  if (incident === 'disk_filling') return (scale) => `${scale(62)} to ${scale(100)} over 80m`;
+  if (incident === 'disk_full') return steady(97);
+  return wave(35 + 3 * hostIndex, 35.1 + 3 * hostIndex);
+}
+
+/** A host's memory, swap, disk, load and network. */
+function resourcesOf(hostIndex: number, incident: Incident | null): readonly Input[] {
+  const memory = incident === 'memory_full' ? steady(97) : wave(38 + 3 * hostIndex, 46 + 3 * hostIndex);
+  const space = diskCurve(hostIndex, incident);
+  const inodes = steady(incident === 'inodes_full' ? 99 : 12 + hostIndex);
   const load = incident === 'load_high' ? 'between 13 and 15' : 'between 0.6 and 1.1';
-  const uptime = incident === 'host_rebooted' ? 20 : (12 + 5 * n) * 86_400;
+  const uptime = incident === 'host_rebooted' ? 20 : (12 + 5 * hostIndex) * 86_400;
+
   return [
     [
       'mem',
       { ...usage(memory, 16 * gib, ['used', 'available']), available_percent: memory((level) => `${100 - level}`) },
     ],
-    ['swap', usage(steady(incident === 'swap_full' ? 93 : 2 + n), 4 * gib, ['used', 'free'])],
+    ['swap', usage(steady(incident === 'swap_full' ? 93 : 2 + hostIndex), 4 * gib, ['used', 'free'])],
     [
       'disk,device=sda2,fstype=ext4,mode=rw,path=/var',
       {
@@ -83,8 +88,9 @@ function resourcesOf(n: number, incident: Incident | null): readonly Input[] {
 function checksOf(host: string, incident: Incident | null): readonly Input[] {
   const site = `${host}.example.com`;
   const status = incident === 'http_failing' ? 503 : 200;
-  const isSick = incident === 'container_unhealthy';
+  const isUnhealthy = incident === 'container_unhealthy';
   const expiry = (incident === 'cert_expiring' ? 2 : 80) * 86_400;
+
   return [
     incident === 'unit_failed'
       ? ['systemd_units,active=failed,load=loaded,name=nginx.service,sub=failed', unitCodes(3, 12)]
@@ -109,7 +115,10 @@ function checksOf(host: string, incident: Incident | null): readonly Input[] {
     ],
     [
       'docker_container_health,container_image=shop,container_name=shop,container_status=running',
-      { health_status: isSick ? '"unhealthy"' : '"healthy"', failing_streak: isSick ? '3i rising 2/m' : '0i' },
+      {
+        health_status: isUnhealthy ? '"unhealthy"' : '"healthy"',
+        failing_streak: isUnhealthy ? '3i rising 2/m' : '0i',
+      },
     ],
   ];
 }
@@ -126,26 +135,33 @@ const pings = (received: number) => ({
   percent_packet_loss: `${100 - 20 * received}`,
 });
 
+/** One text for each of the host's series, in the notation for described series. */
 function describedInputs(host: string, incident: Incident | null): readonly string[] {
-  return [...resourcesOf(hosts.indexOf(host), incident), ...checksOf(host, incident)].map(([key, fields]) =>
-    [`${key},host=${host},rack=${rackOf(host)}`, ...Object.entries(fields).map((field) => field.join(': '))].join('\n'),
-  );
+  const inputs = [...resourcesOf(hosts.indexOf(host), incident), ...checksOf(host, incident)];
+
+  return inputs.map(([key, fields]) => {
+    const fieldLines = Object.entries(fields).map((field) => field.join(': '));
+    return [`${key},host=${host},rack=${rackOf(host)}`, ...fieldLines].join('\n');
+  });
 }
 
 /** `isChanged` is true if the incident has changed this series. */
 type HostSeries = readonly { readonly series: Series; readonly isChanged: boolean }[];
-const known = new Map<string, HostSeries>();
+const seriesCache = new Map<string, HostSeries>();
 
 function seriesOf(host: string, incident: Incident | null): HostSeries {
   const key = `${host} ${incident}`;
-  const cached = known.get(key);
+  const cached = seriesCache.get(key);
   if (cached !== undefined) return cached;
-  const [quiet, texts] = [describedInputs(host, null), describedInputs(host, incident)];
+
+  const quiet = describedInputs(host, null);
+  const texts = describedInputs(host, incident);
   const read = readSeries(texts.join('\n'));
   if (!read.ok) throw new Error(`the sample data of ${host} is wrong: ${problemText(read.error)}`);
-  const all = read.value.series.map((series, index) => ({ series, isChanged: texts[index] !== quiet[index] }));
-  known.set(key, all);
-  return all;
+
+  const hostSeries = read.value.series.map((series, index) => ({ series, isChanged: texts[index] !== quiet[index] }));
+  seriesCache.set(key, hostSeries);
+  return hostSeries;
 }
 
 /**
@@ -157,12 +173,21 @@ export function sampleLines(
   start: number,
   incidents: ReadonlyMap<string, readonly IncidentSpan[]>,
 ): string {
-  const spans = hosts.map((host) => ({ host, span: incidents.get(host)?.find((one) => isIn(one, second)) }));
-  const current = new Map(spans.flatMap(({ host, span }) => (span === undefined ? [] : [[host, span.incident]])));
-  const lines = spans.flatMap(({ host, span }) =>
-    (isSilent(span?.incident) ? [] : seriesOf(host, span?.incident ?? null))
-      .filter((_, index) => index % inputSeconds === second % inputSeconds)
-      .map(({ series, isChanged }) => lineAt(series, second - (isChanged ? (span?.from ?? start) : start), second)),
-  );
+  const current = new Map<string, IncidentSpan['incident']>();
+  const lines: string[] = [];
+
+  for (const host of hosts) {
+    const span = incidents.get(host)?.find((candidate) => isIn(candidate, second));
+    if (span !== undefined) current.set(host, span.incident);
+    if (isSilent(span?.incident)) continue;
+
+    for (const [index, { series, isChanged }] of seriesOf(host, span?.incident ?? null).entries()) {
+      if (index % inputSeconds !== second % inputSeconds) continue;
+
+      const since = isChanged ? (span?.from ?? start) : start;
+      lines.push(lineAt(series, second - since, second));
+    }
+  }
+
   return cpuLines(second, current) + lines.join('');
 }

@@ -35,17 +35,19 @@ export interface Samples {
 export async function readSamples(resources: string, inbox: string): Promise<Samples> {
   const folder = join(resources, 'samples');
   const file = samplesFile.parse(parse(readTextFile(fs, join(folder, 'samples.yml')).text));
-  const filled = (text: string): string => text.replaceAll('{inbox}', inbox);
-  const tasks = file.tasks.map(async ({ id, script, dbrps, enabled, vars }): Promise<NewTask> => ({
+  const withInbox = (text: string): string => text.replaceAll('{inbox}', inbox);
+
+  const tasks = file.tasks.map(({ id, script, dbrps, enabled, vars }): NewTask => ({
     id,
     type: 'stream',
     dbrps,
     script: readTextFile(fs, join(folder, script)).text,
     status: enabled ? 'enabled' : 'disabled',
-    ...(vars === undefined ? {} : { vars: mapValues(vars, (one) => ({ ...one, value: filled(one.value) })) }),
+    ...(vars === undefined ? {} : { vars: mapValues(vars, (one) => ({ ...one, value: withInbox(one.value) })) }),
   }));
-  const handlers = file.handlers.map((handler) => ({ ...handler, options: mapValues(handler.options, filled) }));
-  return { tasks: await Promise.all(tasks), handlers };
+
+  const handlers = file.handlers.map((handler) => ({ ...handler, options: mapValues(handler.options, withInbox) }));
+  return { tasks, handlers };
 }
 
 /** Each member has its own tasks, so call this for every member. */

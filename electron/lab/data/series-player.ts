@@ -39,13 +39,16 @@ export class SeriesPlayer {
   start(described: DescribedSeries, now: number, seconds = Infinity): Result<void, string> {
     const read = readSeries(described.text);
     if (!read.ok) return err(problemText(read.error));
+
     const others = [...this.playing.values()].filter(({ shown }) => shown.name !== described.name);
     if (others.length >= mostLabSeries)
       return err(`a lab writes at most ${mostLabSeries} descriptions; stop one first`);
-    const all = [...others.flatMap(({ series }) => series), ...read.value.series];
-    const rate = Math.round(all.reduce((sum, { every }) => sum + 1 / every, 0));
+
+    const allSeries = [...others.flatMap(({ series }) => series), ...read.value.series];
+    const rate = Math.round(allSeries.reduce((sum, { every }) => sum + 1 / every, 0));
     if (rate > mostPointsPerSecond)
       return err(`the series would make ${rate} points a second, but the limit is ${mostPointsPerSecond}`);
+
     this.playing.set(described.name, {
       shown: { ...described, since: now },
       series: read.value.series,
@@ -62,9 +65,11 @@ export class SeriesPlayer {
 
   /** Plays the next second. Its points get the timestamp `second`. */
   next(second: number): readonly (RecentWrite & { readonly points: number })[] {
-    return [...this.playing.values()].flatMap((one) => {
-      const lines = linesAt(one.series, one.elapsed++, second);
-      const { db, rp } = one.shown;
+    return [...this.playing.values()].flatMap((playing) => {
+      const lines = linesAt(playing.series, playing.elapsed, second);
+      playing.elapsed += 1;
+
+      const { db, rp } = playing.shown;
       return lines.length === 0 ? [] : { db, rp, lines: lines.join(''), points: lines.length };
     });
   }

@@ -1,4 +1,7 @@
-/** The lab's end of the process that keeps its points. The process starts with the first call, so it delays no lab's start. */
+/**
+ * Starts and calls the child process that stores a lab's points and answers its queries. The process starts with the
+ * first call, so it delays no lab's start.
+ */
 import { spawn, type ChildProcess } from 'node:child_process';
 import type { StoreCalls, StoreMessage } from '../../../member/api/lab-store.ts';
 import { err, type Result } from '../../../member/base/result.ts';
@@ -32,9 +35,11 @@ export class StoreProcess {
     new Promise((resolve) => {
       if (this.#isClosed) return resolve(err('the lab has stopped'));
       if (signal?.aborted === true) return resolve(err('the sender has left'));
+
       const id = ++this.#lastId;
       this.#waiting.set(id, resolve);
-      const child = (this.#child ??= this.#start());
+      this.#child ??= this.#start();
+      const child = this.#child;
       if (child.connected) child.send({ id, name, input });
       signal?.addEventListener('abort', () => {
         if (this.#waiting.has(id) && child.connected) child.send({ cancel: id });
@@ -48,23 +53,29 @@ export class StoreProcess {
   }
 
   #start(): ChildProcess {
-    const words = [...heapFlags, this.#program, ...(this.#hasLostPoints ? [String(Date.now())] : [])];
+    const words = [...heapFlags, this.#program];
+    // A restarted store is told the time before which it lacks points.
+    if (this.#hasLostPoints) words.push(String(Date.now()));
     const child = spawn(process.execPath, words, {
       env: childEnvironment(),
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
       serialization: 'advanced',
       windowsHide: true,
     });
-    let complaint = '';
-    child.stderr?.on('data', (chunk: Buffer) => (complaint = (complaint + chunk.toString()).slice(0, 500)));
+
+    let errorOutput = '';
+    child.stderr?.on('data', (chunk: Buffer) => (errorOutput = (errorOutput + chunk.toString()).slice(0, 500)));
     child.on('message', ({ id, result }: { id: number; result: Result<never, string> }) => {
       this.#waiting.get(id)?.(result);
       this.#waiting.delete(id);
     });
-    child.on('error', ({ message }) => (complaint ||= message));
+
+    child.on('error', ({ message }) => (errorOutput ||= message));
     child.on('close', () => {
-      const message = `the process that keeps the lab's points has ended. ${complaint}`.trim();
-      [this.#child, this.#hasLostPoints] = [null, true];
+      const message = `the process that keeps the lab's points has ended. ${errorOutput}`.trim();
+      this.#child = null;
+      this.#hasLostPoints = true;
+
       for (const resolve of this.#waiting.values()) resolve(err(message));
       this.#waiting.clear();
       if (!this.#isClosed) this.#onTrouble(message);

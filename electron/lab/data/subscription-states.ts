@@ -40,28 +40,37 @@ export function judgeSubscriptions(
   return subscriptions.map((subscription) => judge(subscription, subscriptions, surroundings));
 }
 
-function judge(subscription: FullSubscription, all: readonly FullSubscription[], surroundings: Surroundings): Judged {
+function judge(
+  subscription: FullSubscription,
+  subscriptions: readonly FullSubscription[],
+  surroundings: Surroundings,
+): Judged {
   const { destinations } = subscription;
-  const verdicts = destinations.map((destination) => judgeOne(subscription, destination, all, surroundings));
+  const verdicts = destinations.map((destination) =>
+    judgeDestination(subscription, destination, subscriptions, surroundings),
+  );
   const [first] = verdicts;
   if (first === undefined)
     return { state: 'unreachable', member: null, reason: 'This subscription has no destination.', isSafeToDrop: false };
   if (verdicts.length === 1) return first;
-  const useful = verdicts.find(({ state }) => state === 'receives');
+
+  const best = verdicts.find(({ state }) => state === 'receives') ?? first;
   const also = `This subscription sends to ${destinations.length} addresses.`;
-  return { ...(useful ?? first), reason: `${also} ${(useful ?? first).reason}`, isSafeToDrop: false };
+  return { ...best, reason: `${also} ${best.reason}`, isSafeToDrop: false };
 }
 
-function judgeOne(
+function judgeDestination(
   subscription: FullSubscription,
   destination: string,
-  all: readonly FullSubscription[],
+  subscriptions: readonly FullSubscription[],
   { members, removed, probes }: Surroundings,
 ): Judged {
   const member = members.find(({ api }) => isSameAddress(api, destination));
-  if (member !== undefined) return judgeMember(subscription, member, all);
+  if (member !== undefined) return judgeMember(subscription, member, subscriptions);
+
   const past = removed.find(({ api }) => isSameAddress(api, destination));
   const problem = probes.get(destination);
+
   if (problem === null || problem === undefined) {
     const reason =
       problem === null
@@ -69,10 +78,12 @@ function judgeOne(
         : 'Only HTTP addresses can be checked.';
     return { state: 'receives', member: null, reason, isSafeToDrop: false };
   }
+
   if (past !== undefined) {
     const reason = `${past.name} was removed from this lab, and nothing responds at its address.`;
     return { state: 'stale', member: past.name, reason, isSafeToDrop: true };
   }
+
   const reason = `The destination is not a member of this lab and is not responding: ${problem}.`;
   return { state: 'unreachable', member: null, reason, isSafeToDrop: false };
 }
@@ -81,21 +92,29 @@ function judgeOne(
  * Each member needs one subscription per database and retention policy. Any additional subscription sends it duplicate
  * points.
  */
-function judgeMember(subscription: FullSubscription, member: KnownMember, all: readonly FullSubscription[]): Judged {
-  const same = all.filter(
+function judgeMember(
+  subscription: FullSubscription,
+  member: KnownMember,
+  subscriptions: readonly FullSubscription[],
+): Judged {
+  const toMember = subscriptions.filter(
     (other) =>
       other.database === subscription.database &&
       other.retentionPolicy === subscription.retentionPolicy &&
       other.destinations.some((destination) => isSameAddress(member.api, destination)),
   );
-  const own = same.find(({ name }) => name === `kapacitor-${member.id ?? ''}`) ?? same[0];
+
+  const needed = toMember.find(({ name }) => name === `kapacitor-${member.id ?? ''}`) ?? toMember[0];
   const { name } = member;
-  if (own !== subscription) {
-    const reason = `${name} already gets these points through ${own?.name ?? 'another subscription'}, so it counts each point twice.`;
-    return { state: 'duplicate', member: name, reason, isSafeToDrop: own?.name === `kapacitor-${member.id ?? ''}` };
+
+  if (needed !== subscription) {
+    const reason = `${name} already gets these points through ${needed?.name ?? 'another subscription'}, so it counts each point twice.`;
+    return { state: 'duplicate', member: name, reason, isSafeToDrop: needed?.name === `kapacitor-${member.id ?? ''}` };
   }
+
   if (member.isRunning)
     return { state: 'receives', member: name, reason: `${name} gets every point.`, isSafeToDrop: false };
+
   const reason = `${name} is not running. It will get points again once it starts.`;
   return { state: 'unreachable', member: name, reason, isSafeToDrop: false };
 }

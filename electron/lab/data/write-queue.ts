@@ -15,7 +15,7 @@ const mostWaitingLength = 2 * sizeLimits.writeBodyBytes;
 export class WriteQueue {
   readonly #send: (write: TimedLines) => Promise<Sent>;
   readonly #waiting: { readonly write: TimedLines; readonly at: number; readonly done: (sent: Sent) => void }[] = [];
-  #length = 0;
+  #waitingLength = 0;
   #isSending = false;
 
   constructor(send: (write: TimedLines) => Promise<Sent>) {
@@ -29,29 +29,29 @@ export class WriteQueue {
 
   /** The pieces of one write may be of any size. Earlier writes make room for them. */
   add(pieces: readonly TimedLines[]): Promise<readonly Sent[]> {
-    while (this.waitingSeconds >= longestWaitSeconds || this.#length > mostWaitingLength)
-      this.#take()?.done(err('it is too far behind'));
+    while (this.waitingSeconds >= longestWaitSeconds || this.#waitingLength > mostWaitingLength)
+      this.#shift()?.done(err('it is too far behind'));
     const sent = pieces.map(
       (write) => new Promise<Sent>((done) => void this.#waiting.push({ write, at: performance.now(), done })),
     );
-    for (const { lines } of pieces) this.#length += lines.length;
+    for (const { lines } of pieces) this.#waitingLength += lines.length;
     if (!this.#isSending) void this.#drain();
     return Promise.all(sent);
   }
 
   clear(): void {
-    while (this.#waiting.length > 0) this.#take()?.done(err('it is not running'));
+    while (this.#waiting.length > 0) this.#shift()?.done(err('it is not running'));
   }
 
-  #take() {
+  #shift() {
     const first = this.#waiting.shift();
-    this.#length -= first?.write.lines.length ?? 0;
+    this.#waitingLength -= first?.write.lines.length ?? 0;
     return first;
   }
 
   async #drain(): Promise<void> {
     this.#isSending = true;
-    for (let next = this.#take(); next !== undefined; next = this.#take()) next.done(await this.#send(next.write));
+    for (let next = this.#shift(); next !== undefined; next = this.#shift()) next.done(await this.#send(next.write));
     this.#isSending = false;
   }
 }

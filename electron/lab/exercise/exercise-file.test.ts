@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { openProfile } from '../profile/open-profile.ts';
 import { profileText, readProfile } from '../profile/profile-file.ts';
-import { keptExercise } from './exercise-file.ts';
+import { readExercise } from './exercise-file.ts';
 
 const shipped = readFileSync(new URL('../../../resources/exercises/3-three-pages.kaplab', import.meta.url), 'utf8');
 
@@ -18,5 +18,5 @@ test.for([
   const exercise = { title: 'Twice', assignment: 'Page once.', check: { within: '20s', ...check } };
   const text = profileText({ ...readProfile(shipped).value, profile, exercise });
   const opened = await openProfile({ name: 'twice.kaplab', text }, home, []);
-  expect(keptExercise(opened.value.dir).value).toMatchObject({ ...exercise, countsTogether });
+  expect(readExercise(opened.value.dir).value).toMatchObject({ ...exercise, countsTogether });
 });

@@ -7,21 +7,19 @@ import type { LabCore } from '../lab-core.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
 import type { RunningLab } from '../running-lab.ts';
-import type { KeptExercise } from './exercise-file.ts';
-import { complaintOf, messagesOf, type Message, type Round } from './judge-pages.ts';
-
-/** How long a second page is waited for, on top of the other owners' delay. */
-const echoMs = 2_000;
+import type { SavedExercise } from './exercise-file.ts';
+import { type Message } from './judge-pages.ts';
+import { TestIncident, type IncidentResult } from './test-incident.ts';
 
 export class LabExercise {
   private readonly lab: LabCore;
-  private readonly exercise: KeptExercise;
+  private readonly exercise: SavedExercise;
   private hintsShown = 0;
-  private last: ExerciseState['check'] = null;
+  private lastCheck: ExerciseState['check'] = null;
   /** Each incident takes the next host, so that the late messages of one don't count for another. */
-  private incidents = 0;
+  private incidentCount = 0;
 
-  constructor(lab: LabCore, exercise: KeptExercise) {
+  constructor(lab: LabCore, exercise: SavedExercise) {
     this.lab = lab;
     this.exercise = exercise;
     this.show();
@@ -35,100 +33,95 @@ export class LabExercise {
   async check(): Promise<Result<void, LabError>> {
     const { running, isUp, store } = this.lab;
     if (running === null || !isUp) return failure('wrong-state', 'start the lab first');
-    if (this.last?.state === 'running') return ok(undefined);
+    if (this.lastCheck?.state === 'running') return ok(undefined);
+
     const down = store.state.members.find(({ process }) => process !== 'running');
-    this.tell('running', 'Starting the check.');
+    this.showCheck('running', 'Starting the check.');
+
     let complaint: string | null = 'The check was interrupted';
     try {
-      const found = down === undefined ? await this.complaint(running) : `${down.name} is not running`;
-      if (this.runs(running)) complaint = found;
+      const outcome = down === undefined ? await this.testRepair(running) : `${down.name} is not running`;
+      if (this.isStillRunning(running)) complaint = outcome;
     } finally {
-      const passed = `One page and its OK arrived in time${this.exercise.check.crash ? ', also after a crash' : ''}`;
-      this.tell(
-        complaint === null ? 'passed' : 'failed',
-        complaint === null ? `${passed}. ${this.exercise.explanation ?? ''}`.trim() : `${complaint}.`,
-      );
+      this.showVerdict(complaint);
     }
     return ok(undefined);
   }
 
-  private async complaint(running: RunningLab): Promise<string | null> {
-    const { complaint, page } = await this.incident(running, 'With all members running');
+  /** Raises an incident, and a second one after a crash if the exercise asks for that. Returns the first complaint. */
+  private async testRepair(running: RunningLab): Promise<string | null> {
+    const { supervisor } = running.context;
+
+    const { complaint, page } = await this.raiseIncident(running, 'With all members running');
     if (complaint !== null || page === undefined || !this.exercise.check.crash) return complaint;
-    const victim = this.mostNeeded(page);
-    const crashed = await running.context.supervisor.crash(victim);
+
+    const victim = this.memberToCrash(page);
+    const crashed = await supervisor.crash(victim);
     if (!crashed.ok) return `${victim} could not be crashed: ${crashed.error}`;
-    const after = await this.incident(running, `After a crash of ${victim}`);
-    if (running.context.supervisor.info(victim)?.state !== 'crashed' || !this.runs(running))
+
+    const afterCrash = await this.raiseIncident(running, `After a crash of ${victim}`);
+    if (supervisor.info(victim)?.state !== 'crashed' || !this.isStillRunning(running))
       return `${victim} was started during the check`;
+
     const started = await running.startMember(victim);
-    return started.ok ? after.complaint : started.error.message;
+    return started.ok ? afterCrash.complaint : started.error.message;
   }
 
   /** The only member that has raised the page, or else the one that has sent it. */
-  private mostNeeded(page: Message): string {
+  private memberToCrash(page: Message): string {
     const { alerts, members } = this.lab.store.state;
-    const steps = alerts
-      .filter(({ event, at }) => event === page.event && at >= page.eventAt)
-      .flatMap((one) => one.steps);
-    const [raiser, other] = new Set(steps.filter(({ did }) => did === 'published').map(({ member }) => member));
-    return nameOf(members, (other === undefined ? raiser : undefined) ?? page.member ?? '');
+    const records = alerts.filter(({ event, at }) => event === page.event && at >= page.eventAt);
+    const publications = records.flatMap(({ steps }) => steps).filter(({ did }) => did === 'published');
+
+    const publishers = [...new Set(publications.map(({ member }) => member))];
+    const onlyPublisher = publishers.length === 1 ? publishers[0] : undefined;
+    return nameOf(members, onlyPublisher ?? page.member ?? '');
   }
 
-  private async incident(running: RunningLab, when: string) {
-    const { store } = this.lab;
-    const { incident, within, receiver: named } = this.exercise.check;
-    const calm = hosts.filter((host) =>
-      store.state.data.hosts.some((one) => one.host === host && one.incident === null),
-    );
-    const host = calm[this.incidents++ % calm.length];
+  private async raiseIncident(running: RunningLab, situation: string): Promise<IncidentResult> {
+    const host = this.takeNextHost();
     if (host === undefined) return { complaint: 'Every host has an incident already; end one' };
-    const receiver = named?.startsWith('/') === true ? inboxUrl(running.context.plan) + named : named;
-    const { countsTogether } = this.exercise;
-    const round: Round = { host, receiver, countsTogether, raisedAt: Date.now(), withinMs: msOf(within) };
-    const inbox: Message[] = [];
-    let seq = 0;
-    const messages = (): readonly Message[] => {
-      for (let read = running.inboxAfter(seq).deliveries; read.length > 0; read = running.inboxAfter(seq).deliveries) {
-        inbox.push(...read);
-        seq = read.at(-1)?.seq ?? seq;
-      }
-      return messagesOf(round, inbox);
-    };
-    const waitFor = async (what: 'page' | 'OK'): Promise<boolean> => {
-      this.tell(
-        'running',
-        `${when}, ${host} ${what === 'OK' ? 'recovers' : 'has an incident'}. Waiting for the ${what}.`,
-      );
-      const isThere = (): boolean => messages().some(({ level }) => (level === 'OK') === (what === 'OK'));
-      if (!(await store.until(() => isThere() || !this.runs(running), round.withinMs))) return isThere();
-      const othersMs = what === 'OK' ? Math.min(round.withinMs, store.state.lab.plan.delayPerMemberMs) : 0;
-      await store.until(() => !this.runs(running), othersMs + echoMs);
-      return true;
-    };
-    await running.data.pause(false);
-    const raised = await running.data.incident(host, incident);
-    if (!raised.ok) return { complaint: `No incident could be raised: ${raised.error.message}` };
-    const isPaged = await waitFor('page');
-    const endedAt = Date.now();
-    await running.data.incident(host, null);
-    if (isPaged) await waitFor('OK');
-    const complaint = complaintOf(round, endedAt, messages());
-    return { complaint: complaint && `${when}, ${complaint}`, page: messages()[0] };
+
+    const { check, countsTogether } = this.exercise;
+    const isInboxPath = check.receiver?.startsWith('/') === true;
+    const receiver = isInboxPath ? inboxUrl(running.context.plan) + check.receiver : check.receiver;
+
+    const incident = new TestIncident({
+      running,
+      situation,
+      round: { host, receiver, countsTogether, raisedAt: Date.now(), withinMs: msOf(check.within) },
+      isLabRunning: () => this.isStillRunning(running),
+      onProgress: (text) => this.showCheck('running', text),
+    });
+    return incident.run(check.incident);
   }
 
-  private runs(running: RunningLab): boolean {
+  private takeNextHost(): string | undefined {
+    const shown = this.lab.store.state.data.hosts;
+    const healthy = hosts.filter((name) => shown.some(({ host, incident }) => host === name && incident === null));
+    return healthy[this.incidentCount++ % healthy.length];
+  }
+
+  private showVerdict(complaint: string | null): void {
+    if (complaint !== null) return this.showCheck('failed', `${complaint}.`);
+
+    const { check, explanation = '' } = this.exercise;
+    const afterCrash = check.crash ? ', also after a crash' : '';
+    this.showCheck('passed', `One page and its OK arrived in time${afterCrash}. ${explanation}`.trim());
+  }
+
+  private isStillRunning(running: RunningLab): boolean {
     return this.lab.running === running && this.lab.isUp;
   }
 
-  private tell(state: NonNullable<ExerciseState['check']>['state'], text: string): void {
-    this.last = { state, text, at: Date.now() };
+  private showCheck(state: NonNullable<ExerciseState['check']>['state'], text: string): void {
+    this.lastCheck = { state, text, at: Date.now() };
     this.show();
   }
 
   private show(): void {
     const { title, assignment, hints } = this.exercise;
     const shown = { hints: hints.slice(0, this.hintsShown), hintsLeft: hints.length - this.hintsShown };
-    this.lab.store.change({ part: 'exercise', value: { title, assignment, ...shown, check: this.last } });
+    this.lab.store.change({ part: 'exercise', value: { title, assignment, ...shown, check: this.lastCheck } });
   }
 }

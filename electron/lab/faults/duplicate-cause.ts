@@ -24,8 +24,9 @@ export function causeOf(
     .filter(({ kind, to }) => !isInboxFault(kind) && !isMemberFault(kind) && (to ?? Infinity) >= since)
     .filter((span) => span.members.some((name) => owners.includes(name)))
     // A fault of the link between two owners explains more than one between an owner and another member.
-    .toSorted((a, b) => strangersIn(a, owners) - strangersIn(b, owners))[0];
+    .toSorted((a, b) => countNonOwners(a, owners) - countNonOwners(b, owners))[0];
   if (fault !== undefined) return faultWords(fault);
+
   const down = members.find(({ name, process }) => owners.includes(name) && /^(crashed|failed)$/.test(process));
   if (down !== undefined) return `${down.name} crashed while it was handling the alert`;
   if (record.steps.some(({ did, note }) => did === 'failed' && /time(d )?out/i.test(note)))
@@ -33,7 +34,7 @@ export function causeOf(
   return record.steps.some(({ did }) => did === 'took-over') ? 'the delay expired under load' : null;
 }
 
-function strangersIn({ members }: FaultSpan, owners: readonly string[]): number {
+function countNonOwners({ members }: FaultSpan, owners: readonly string[]): number {
   return members.filter((name) => !owners.includes(name)).length;
 }
 

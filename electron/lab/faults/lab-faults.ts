@@ -8,10 +8,11 @@ import { commandLine, shellWord } from '../../contract/shell-word.ts';
 import type { LabMember } from '../../contract/state.ts';
 import type { Incident } from '../../contract/sample-data.ts';
 import type { LinkSettings } from '../../../member/api/link-settings.ts';
-import { processAfter, restoredText, type ProcessFault } from './fault-book.ts';
+import { findMember } from '../provisioning/plan.ts';
+import { processAfter, restoredText, type ProcessFault } from './fault-registry.ts';
 import { causeFault } from './process-faults.ts';
 import { endpointOf, showFaults } from '../lab-context.ts';
-import { failure, type LabError } from '../lab-error.ts';
+import { failure, noSuchMember, type LabError } from '../lab-error.ts';
 import { memberState } from '../../watch/member-state.ts';
 import { sendTestAlert } from '../test-alert.ts';
 import type { LabCore } from '../lab-core.ts';
@@ -40,37 +41,40 @@ export class LabFaults {
     return this.fault('stop', name);
   }
 
-  thaw(name: string): Promise<Result<void, LabError>> {
-    return (
-      this.isAlready(name, 'running') ??
-      this.lab.act(`kapacitor-lab fault thaw ${name}`, (running) => {
-        const thawed = running.context.supervisor.thaw(name);
-        return Promise.resolve(thawed.ok ? thawed : failure(this.wrongMember(name), thawed.error));
-      })
-    );
-  }
+  async thaw(name: string): Promise<Result<void, LabError>> {
+    if (this.isAlready(name, 'running')) return ok(undefined);
 
-  linkFault(links: readonly Direction[], settings: LinkSettings | null): Promise<Result<void, LabError>> {
-    return this.lab.act(linkCommands(links, settings), (running) => {
-      const stranger = links
-        .flatMap(({ from, to }) => [from, to])
-        .find((name) => memberState(this.lab, name) === undefined);
-      if (stranger !== undefined) return Promise.resolve(failure('not-found', `there is no ${stranger} in this lab`));
-      const loop = links.find(({ from, to }) => from === to);
-      if (loop !== undefined) return Promise.resolve(failure('invalid-input', `${loop.from} has no link to itself`));
-      if (this.lab.plan.engine.kind === 'path')
-        return Promise.resolve(failure('refused', 'link faults work only with the bundled member'));
-      running.context.faults.setLinks(links, settings, Date.now());
-      running.faultsChanged();
-      return Promise.resolve(ok(undefined));
+    return this.lab.act(`kapacitor-lab fault thaw ${name}`, async ({ context }) => {
+      const thawed = context.supervisor.thaw(name);
+      return thawed.ok ? thawed : failure(this.errorCodeFor(name), thawed.error);
     });
   }
 
+  /** Null `settings` heal the links. */
+  linkFault(links: readonly Direction[], settings: LinkSettings | null): Promise<Result<void, LabError>> {
+    return this.lab.act(linkCommands(links, settings), async (running) => {
+      const names = links.flatMap(({ from, to }) => [from, to]);
+      const unknown = names.find((name) => memberState(this.lab, name) === undefined);
+      if (unknown !== undefined) return noSuchMember(unknown);
+
+      const loop = links.find(({ from, to }) => from === to);
+      if (loop !== undefined) return failure('invalid-input', `${loop.from} has no link to itself`);
+      if (this.lab.plan.engine.kind === 'path')
+        return failure('refused', 'link faults work only with the bundled member');
+
+      running.context.faults.setLinks(links, settings, Date.now());
+      running.faultsChanged();
+      return ok(undefined);
+    });
+  }
+
+  /** Sets a member's clock wrong or right, or cuts or restores its data. */
   memberFault(name: string, change: MemberChange): Promise<Result<void, LabError>> {
     return this.lab.act(memberCommand(name, change), async (running) => {
-      if (memberState(this.lab, name) === undefined) return failure('not-found', `there is no ${name} in this lab`);
+      if (memberState(this.lab, name) === undefined) return noSuchMember(name);
       if (this.lab.plan.engine.kind === 'path')
         return failure('refused', 'faults of the clock and of the data work only with the bundled member');
+
       running.context.faults.setMember(name, change, Date.now());
       running.faultsChanged();
       return ok(undefined);
@@ -80,8 +84,7 @@ export class LabFaults {
   /** A null `member` stands for all members. A null `fault` heals the inbox. */
   inboxFault(member: string | null, fault: InboxFault | null): Promise<Result<void, LabError>> {
     return this.lab.act(inboxCommand(fault, member), async ({ context }) => {
-      if (member !== null && memberState(this.lab, member) === undefined)
-        return failure('not-found', `there is no ${member} in this lab`);
+      if (member !== null && memberState(this.lab, member) === undefined) return noSuchMember(member);
       if (member !== null && this.lab.plan.engine.kind === 'path')
         return failure(
           'refused',
@@ -89,6 +92,7 @@ export class LabFaults {
         );
       if (member !== null && fault === null && context.faults.inboxFault(null) !== null)
         return failure('wrong-state', 'the inbox fails for all members; heal it with kapacitor-lab fault inbox ok');
+
       context.faults.setInbox(member, fault, Date.now());
       showFaults(context);
       return ok(undefined);
@@ -99,23 +103,28 @@ export class LabFaults {
   async undo(): Promise<Result<string | null, LabError>> {
     const { running } = this.lab;
     if (running === null) return ok(null);
+
     const undo = running.context.faults.takeLast();
     if (undo === null) return ok(null);
+
     if (undo.kind === 'links') {
       running.context.faults.restoreLinks(undo.links, Date.now());
       running.faultsChanged();
       return ok(restoredText(undo.links));
     }
+
     if (undo.kind === 'member') {
       running.context.faults.restoreMember(undo.name, undo.previous, Date.now());
       running.faultsChanged();
       return ok(memberSentence(undo.name, undo.previous));
     }
+
     if (undo.kind === 'inbox') {
       running.context.faults.restoreInbox(undo.previous, Date.now());
       showFaults(running.context);
       return ok(undo.previous.size === 0 ? 'The inbox works again.' : 'The inbox has its earlier fault again.');
     }
+
     const healed = await this.healMember(undo.name);
     return healed.ok
       ? ok(`${undo.name} ${undo.fault === 'freeze' ? 'has been thawed' : 'has been restarted'}.`)
@@ -147,6 +156,7 @@ export class LabFaults {
   series({ name, text, seconds, ...place }: RequestInput<'data.series'>): Promise<Result<void, LabError>> {
     if (text === null)
       return this.lab.act(`kapacitor-lab data stop ${name}`, async ({ data }) => data.stopSeries(name));
+
     const { db = samplePlace.db, rp = samplePlace.rp } = place;
     const flags = db === samplePlace.db && rp === samplePlace.rp ? [] : ['--dbrp', `${db}.${rp}`];
     return this.lab.act(commandLine('kapacitor-lab', 'data', 'write', `${name}.series`, ...flags), async ({ data }) =>
@@ -160,8 +170,9 @@ export class LabFaults {
 
   testAlert(topic: string, name: string): Promise<Result<void, LabError>> {
     return this.lab.act(`kapacitor-lab fault alert ${shellWord(topic)} ${name}`, async (running) => {
-      const member = running.context.plan.members.find((one) => one.name === name);
-      if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
+      const member = findMember(running.context.plan, name);
+      if (member === undefined) return noSuchMember(name);
+
       const sent = await sendTestAlert(
         endpointOf(running.context.plan, member),
         topic,
@@ -176,25 +187,21 @@ export class LabFaults {
     return state === 'frozen' ? this.thaw(name) : this.startMember(name);
   }
 
-  /**
-   * Returns a successful result if the member's process is already in the requested state, for example because the user
-   * double-clicked a button. Otherwise returns null.
-   */
-  private isAlready(name: string, process: LabMember['process']): Promise<Result<void, LabError>> | null {
-    return this.lab.isUp && memberState(this.lab, name)?.process === process ? Promise.resolve(ok(undefined)) : null;
+  /** Asking for the state that a process has is no error. The user may have double-clicked a button. */
+  private isAlready(name: string, process: LabMember['process']): boolean {
+    return this.lab.isUp && memberState(this.lab, name)?.process === process;
   }
 
-  private fault(fault: ProcessFault, name: string): Promise<Result<void, LabError>> {
-    return (
-      this.isAlready(name, processAfter[fault]) ??
-      this.lab.act(`kapacitor-lab fault ${fault} ${name}`, async ({ context }) => {
-        const done = await causeFault(context, name, fault);
-        return done.ok ? done : failure(this.wrongMember(name), done.error);
-      })
-    );
+  private async fault(fault: ProcessFault, name: string): Promise<Result<void, LabError>> {
+    if (this.isAlready(name, processAfter[fault])) return ok(undefined);
+
+    return this.lab.act(`kapacitor-lab fault ${fault} ${name}`, async ({ context }) => {
+      const done = await causeFault(context, name, fault);
+      return done.ok ? done : failure(this.errorCodeFor(name), done.error);
+    });
   }
 
-  private wrongMember(name: string): LabError['code'] {
+  private errorCodeFor(name: string): LabError['code'] {
     return memberState(this.lab, name) === undefined ? 'not-found' : 'wrong-state';
   }
 }

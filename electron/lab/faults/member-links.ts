@@ -1,14 +1,23 @@
+/** Tells a member the faults that it applies itself: those of its links (rule D30), its clock and its data. */
+import type { LinkSettings } from '../../../member/api/link-settings.ts';
 import type { LinkFault, MemberLinks } from '../../../member/api/private-channel.ts';
 import type { LabContext } from '../lab-context.ts';
+import type { PlannedMember } from '../provisioning/plan.ts';
 
-/** The faults that a member must apply in its own sockets (rule D30). */
+export function sendFaults(context: LabContext, name: string): void {
+  context.supervisor.send(name, { kind: 'link-faults', ...linksOf(context, name) });
+  context.supervisor.send(name, { kind: 'member-faults', ...context.faults.memberFaults(name) });
+}
+
+/** The faults of the links from and to this member. */
 export function linksOf({ faults, plan }: Pick<LabContext, 'faults' | 'plan'>, name: string): MemberLinks {
-  const towards = (ends: (peer: string) => readonly [from: string, to: string]): LinkFault[] =>
-    plan.members.flatMap((peer) => {
-      const settings = faults.settings(...ends(peer.name));
-      return settings === null
-        ? []
-        : { peerAddresses: [`127.0.0.1:${peer.gossip}`, `127.0.0.1:${peer.rpc}`], ...settings };
-    });
-  return { outgoing: towards((peer) => [name, peer]), incoming: towards((peer) => [peer, name]) };
+  return {
+    outgoing: plan.members.flatMap((peer) => linkFault(peer, faults.settings(name, peer.name))),
+    incoming: plan.members.flatMap((peer) => linkFault(peer, faults.settings(peer.name, name))),
+  };
+}
+
+function linkFault(peer: PlannedMember, settings: LinkSettings | null): LinkFault[] {
+  if (settings === null) return [];
+  return [{ peerAddresses: [`127.0.0.1:${peer.gossip}`, `127.0.0.1:${peer.rpc}`], ...settings }];
 }

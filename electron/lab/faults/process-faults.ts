@@ -1,6 +1,6 @@
 import type { Result } from '../../../member/base/result.ts';
 import { showFaults, type LabContext } from '../lab-context.ts';
-import type { ProcessFault } from './fault-book.ts';
+import type { ProcessFault } from './fault-registry.ts';
 
 /** Crashes, freezes or stops a process. The fault is recorded once it has taken effect. */
 export async function causeFault(
@@ -14,8 +14,10 @@ export async function causeFault(
     freeze: () => supervisor.freeze(name),
     stop: () => supervisor.stop(name, true),
   };
+
   const done = await causes[fault]();
   if (!done.ok) return done;
+
   faults.processFault(name, fault, Date.now());
   showFaults(context);
   return done;

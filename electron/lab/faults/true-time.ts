@@ -19,6 +19,7 @@ export function trueTime(settings: readonly ClockSetting[], at: number, now: num
     from,
     until: (settings[index]?.from ?? now) + slackMs,
   }));
+
   const fitting = readings.findLast(({ time, from, until }) => time >= from && time <= until);
   // A frozen member hears of a new setting only when it is thawed.
   const [nearest] = readings.toSorted((a, b) => Math.abs(a.time - now) - Math.abs(b.time - now));

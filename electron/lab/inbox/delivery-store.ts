@@ -13,7 +13,7 @@ const fileBytes = 16 * 1024 * 1024;
 /** Longer bodies are truncated. */
 const bodyLimit = 64 * 1024;
 /** The batch interval. Deliveries are written and counted in batches, because handling them one by one is slow. */
-const writePauseMs = 200;
+const batchIntervalMs = 200;
 /**
  * A batch with at least `flood.deliveries` deliveries counts as a flood. During a flood, the file is written only every
  * `flood.everyMs`. This saves work, because newer deliveries push most older ones out of the inbox within seconds, and
@@ -35,9 +35,9 @@ export class DeliveryStore {
   private readonly kept: InboxDelivery[] = [];
   /** The sequence number of the newest delivery in the file, and the time of the last write. */
   private written = { seq: 0, at: 0 };
-  private pause: NodeJS.Timeout | null = null;
+  private batchTimer: NodeJS.Timeout | null = null;
   private bytes = 0;
-  private last = 0;
+  private lastSeq = 0;
   private first = 1;
   /** The value of `first` (the first delivery to show) before the inbox was last emptied. Used to undo the emptying. */
   private firstBefore = 1;
@@ -45,14 +45,16 @@ export class DeliveryStore {
   /** `onCount` is called with the new `count` when deliveries arrive, at most five times a second. */
   constructor(path: string, onCount: (count: number) => void) {
     this.onCount = onCount;
-    for (const line of [...linesOf(`${path}.1`), ...linesOf(path)]) {
-      const value = read(line);
+    for (const line of [...readLines(`${path}.1`), ...readLines(path)]) {
+      const value = parseLine(line);
       if (value === null) continue;
       if ('seq' in value) this.keep(value);
       else this.first = value.first;
     }
+
     this.firstBefore = this.first;
-    this.written.seq = this.last;
+    this.written.seq = this.lastSeq;
+
     // Write errors are ignored. Deliveries that could not be written stay in memory, and are lost only on a restart.
     this.file = new BoundedFile(
       path,
@@ -64,14 +66,14 @@ export class DeliveryStore {
 
   /** Number of deliveries since the inbox was emptied, including those no longer kept. */
   get count(): number {
-    return this.last - this.first + 1;
+    return this.lastSeq - this.first + 1;
   }
 
   add(delivery: Omit<InboxDelivery, 'seq' | 'isCut'>): void {
     const isCut = delivery.body.length > bodyLimit;
     const body = isCut ? delivery.body.slice(0, bodyLimit) : delivery.body;
-    this.keep({ ...delivery, body, isCut, seq: this.last + 1 });
-    if (this.pause === null) this.afterPause(1);
+    this.keep({ ...delivery, body, isCut, seq: this.lastSeq + 1 });
+    if (this.batchTimer === null) this.handleBatch(1);
   }
 
   after(seq: number): InboxPage {
@@ -82,23 +84,24 @@ export class DeliveryStore {
   /** Hides all deliveries so far. If `isEmpty` is false, restores the most recently hidden ones. */
   empty(isEmpty: boolean): void {
     if (isEmpty) this.firstBefore = this.first;
-    this.first = isEmpty ? this.last + 1 : this.firstBefore;
+    this.first = isEmpty ? this.lastSeq + 1 : this.firstBefore;
     this.write({ first: this.first });
   }
 
   close(): void {
     this.write();
-    if (this.pause !== null) clearTimeout(this.pause);
+    if (this.batchTimer !== null) clearTimeout(this.batchTimer);
     this.file.close();
   }
 
   /**
    * Handles a batch. `arrived` is its number of deliveries. Starts the next batch interval unless this batch is empty.
    */
-  private afterPause(arrived: number): void {
+  private handleBatch(arrived: number): void {
     if (arrived < flood.deliveries || Date.now() - this.written.at >= flood.everyMs) this.write();
-    const { last } = this;
-    this.pause = arrived === 0 ? null : setTimeout(() => this.afterPause(this.last - last), writePauseMs);
+    const { lastSeq } = this;
+    this.batchTimer =
+      arrived === 0 ? null : setTimeout(() => this.handleBatch(this.lastSeq - lastSeq), batchIntervalMs);
     if (arrived > 0) this.onCount(this.count);
   }
 
@@ -107,19 +110,19 @@ export class DeliveryStore {
     const lines = [...this.kept.filter(({ seq }) => seq > this.written.seq), ...emptied];
     if (lines.length === 0) return;
     this.file.append(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-    this.written = { seq: this.last, at: Date.now() };
+    this.written = { seq: this.lastSeq, at: Date.now() };
   }
 
   private keep(delivery: InboxDelivery): void {
     this.kept.push(delivery);
     this.bytes += delivery.body.length;
-    this.last = delivery.seq;
+    this.lastSeq = delivery.seq;
     while (this.kept.length > keptDeliveries || this.bytes > keptBytes)
       this.bytes -= this.kept.shift()?.body.length ?? 0;
   }
 }
 
-function linesOf(path: string): readonly string[] {
+function readLines(path: string): readonly string[] {
   try {
     return readFileSync(path, 'utf8').split('\n');
   } catch {
@@ -130,15 +133,17 @@ function linesOf(path: string): readonly string[] {
 }
 
 /** Parses one line. Returns null for the line with the format version, and for one truncated by a host crash. */
-function read(line: string): InboxDelivery | Emptied | null {
+function parseLine(line: string): InboxDelivery | Emptied | null {
   let json: unknown;
   try {
     json = JSON.parse(line);
   } catch {
     return null;
   }
+
   const delivery = inboxDelivery.safeParse(json);
   if (delivery.success) return delivery.data;
+
   const first: unknown = Reflect.get(Object(json), 'first');
   return typeof first === 'number' ? { first } : null;
 }

@@ -62,7 +62,8 @@ export class Inbox {
   private constructor(server: Server, options: InboxOptions) {
     this.server = server;
     this.options = options;
-    this.credentials = `Basic ${Buffer.from(`lab:${options.secret}`).toString('base64')}`;
+    const login = Buffer.from(`lab:${options.secret}`).toString('base64');
+    this.credentials = `Basic ${login}`;
     this.host = `127.0.0.1:${options.port}`;
     this.url = `http://${this.host}`;
     server.on('request', (request: IncomingMessage, response: ServerResponse) => void this.serve(request, response));
@@ -93,26 +94,35 @@ export class Inbox {
     const at = Date.now();
     const path = (request.url ?? '').split('?')[0] ?? '';
     if (isInfluxPath(path)) return this.options.writes.serve(request, response);
+
     const isOwnHost = [this.host, `localhost:${this.options.port}`].includes(request.headers.host ?? '');
     if (!isOwnHost || request.headers.origin !== undefined) {
       return answer(response, 403, { error: 'this inbox accepts no requests from web pages' });
     }
-    if (request.method === 'GET' && path === '/deliveries') {
-      if (!isSameSecret(request.headers.authorization ?? '', this.credentials) && !(await isOwnCall(request)))
-        return answer(response, 403, {
-          error: "only the lab's owner may read its alerts; use the address that the lab shows",
-        });
-      return answer(response, 200, { deliveries: Array.from(this.received.values(), listed) });
-    }
+
+    if (request.method === 'GET' && path === '/deliveries') return this.listDeliveries(request, response);
+
     // Accept and discard points redirected from httpPost nodes, so that their tasks keep running.
     if (request.method === 'POST' && path === '/posts') {
       request.resume();
       return answer(response, 200, {});
     }
+
     const topic = /^\/t\/(.+)$/.exec(path)?.[1];
     if (request.method !== 'POST' || topic === undefined)
       return answer(response, 404, { error: 'post alerts to /t/TOPIC; read them from /deliveries' });
     return this.receive(request, response, { at, path, topic: decoded(topic) });
+  }
+
+  private async listDeliveries(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const hasSecret = isSameSecret(request.headers.authorization ?? '', this.credentials);
+    const isOwner = hasSecret || (await isOwnCall(request));
+    if (!isOwner)
+      return answer(response, 403, {
+        error: "only the lab's owner may read its alerts; use the address that the lab shows",
+      });
+
+    return answer(response, 200, { deliveries: Array.from(this.received.values(), listed) });
   }
 
   private async receive(
@@ -124,35 +134,41 @@ export class Inbox {
     const member = typeof sender === 'string' ? sender : null;
     const fault = this.options.faultOf(member);
     if (fault !== null && fault.kind !== 'inbox-slow') return refuse(request, response, fault);
+
     const bytes = await readBody(request);
     if (bytes === null) return answer(response, 413, { error: `an alert may have at most ${bodyLimit} bytes` });
+
     const body = decodeText(bytes).text;
     const alert = readAlert(body);
     if (alert === null)
       return answer(response, 400, { error: 'an alert must be a JSON object with id, time and level' });
+
     const kind = request.headers['x-kapacitor-handler'];
     const { event, time, level } = alert;
     const delivery = { event, time, level, member, ...arrival };
     const delayMs = fault?.delayMs ?? 0;
     const tookMs = Date.now() - arrival.at + delayMs;
+
     this.options.store?.add({
       ...shownDelivery(request, { body, alert, url: `${this.url}${arrival.path}` }, delivery),
       tookMs,
     });
+
     // An alert that only tests a handler does not count as an event.
     if (!isHandlerTest(event)) this.keep(delivery, typeof kind === 'string' ? { handler: kind } : {});
     if (delayMs === 0) return answer(response, 200, {});
+
     // A slow inbox has the alert at once, but the member learns this only from the answer.
     const timer = setTimeout(() => answer(response, 200, {}), delayMs);
     response.once('close', () => clearTimeout(timer));
   }
 
-  private keep(delivery: EventDelivery, meant: { readonly handler?: string }): void {
+  private keep(delivery: EventDelivery, redirected: { readonly handler?: string }): void {
     const { topic, event, time, level, member, at, path } = delivery;
     const key = JSON.stringify([topic, event, time, level]);
-    const known = this.received.get(key) ?? { topic, id: event, time, level, by: [] };
-    known.by.push({ member, at, path, ...meant });
-    this.received.set(key, known);
+    const received = this.received.get(key) ?? { topic, id: event, time, level, by: [] };
+    received.by.push({ member, at, path, ...redirected });
+    this.received.set(key, received);
     this.total++;
     if (this.received.size > keptEvents * 1.2) this.forgetOldest();
     this.options.onDelivery(delivery);

@@ -25,9 +25,11 @@ export class LabInbox {
     return this.lab.act(`kapacitor-lab import --from ${shellWord(from)}`, async (running) => {
       const { plan } = running.context;
       if (plan.engine.kind === 'path') return failure('refused', foreignEngineSends(plan.dir));
+
       const away = this.lab.store.state.members.find(({ process }) => process !== 'running');
       if (away !== undefined)
         return failure('wrong-state', `${away.name} is ${away.process}; kapacitor-lab fault heal brings it back`);
+
       const redirected = await running.redirectAlerts({
         isSandboxed: true,
         isSandboxLiftable: false,

@@ -1,4 +1,7 @@
-/** After the inbox has had to leave its port, its handlers would post the alerts to whichever program has that port now. */
+/**
+ * Updates the inbox's address in the members' definitions, after the inbox has had to move to another port. They would
+ * otherwise post their alerts to whichever program has the old port now.
+ */
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readDefinitions } from '../../deploy/server/definitions.ts';
 import { retryingClient } from '../../watch/api-transport.ts';
@@ -9,18 +12,17 @@ import type { Plan } from '../provisioning/plan.ts';
 
 /** Gives the inbox's new address to each template, task and handler that names the former one. */
 export async function followMovedInbox(plan: Plan): Promise<Result<void, string>> {
-  const former = new RegExp(String.raw`http://(127\.0\.0\.1|localhost):${plan.formerInboxPort}\b`, 'g');
-  const moved = <T>(all: readonly T[]): T[] =>
-    all.flatMap((one) => {
-      const text = JSON.stringify(one);
-      return text.search(former) < 0 ? [] : [JSON.parse(text.replace(former, inboxUrl(plan))) as T];
-    });
-  const [signal, refused] = [AbortSignal.timeout(120_000), [] as string[]];
+  const signal = AbortSignal.timeout(120_000);
+  const refused: string[] = [];
+  const moved = <T>(definitions: readonly T[]): T[] => withNewAddress(definitions, plan);
+
   for (const { name, api: port } of plan.members) {
     const api = retryingClient(ownerUrl(plan, port));
     if (!api.ok) return api;
+
     const read = await readDefinitions(api.value, signal);
     if (!read.ok) return read;
+
     const { templates, tasks, handlers } = read.value;
     const copied = await copyDefinitions(
       { templates: moved(templates), tasks: moved(tasks), handlers: moved(handlers), unreadable: [] },
@@ -29,10 +31,22 @@ export async function followMovedInbox(plan: Plan): Promise<Result<void, string>
         replaces: true,
         isLab: true,
         signal,
-        onItem: ({ kind, id, reason }) => void (reason !== null && refused.push(`the ${kind} ${id}: ${reason}`)),
+        onItem: ({ kind, id, reason }) => {
+          if (reason !== null) refused.push(`the ${kind} ${id}: ${reason}`);
+        },
       },
     );
     if (!copied.ok) return copied;
   }
   return refused.length === 0 ? ok(undefined) : err(refused.join('; '));
+}
+
+/** Returns only the definitions that name the former address, each with the new one in its place. */
+function withNewAddress<T>(definitions: readonly T[], plan: Plan): T[] {
+  const former = new RegExp(String.raw`http://(127\.0\.0\.1|localhost):${plan.formerInboxPort}\b`, 'g');
+
+  return definitions
+    .map((definition) => JSON.stringify(definition))
+    .filter((json) => json.search(former) >= 0)
+    .map((json) => JSON.parse(json.replace(former, inboxUrl(plan))) as T);
 }

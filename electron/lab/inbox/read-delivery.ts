@@ -43,8 +43,10 @@ export function readAlert(body: string): ReadAlert | null {
   } catch {
     return null;
   }
+
   const alert = alertBody.safeParse(json);
   if (!alert.success) return null;
+
   const { id: event, ...rest } = alert.data;
   return { event, ...rest };
 }
@@ -59,10 +61,9 @@ export function shownDelivery(
   { topic, member, at, path }: EventDelivery,
 ): Omit<InboxDelivery, 'seq' | 'isCut' | 'tookMs'> {
   const { event, time, message, link, caught } = alert;
-  const headers = request.rawHeaders.flatMap((name, index): [string, string][] =>
-    index % 2 === 0 ? [[name, isSecretName(name) ? '••••••••' : (request.rawHeaders[index + 1] ?? '')]] : [],
-  );
-  const own = { handler: null, kind: 'post', to: null, isExample: false, line: `POST ${path}`, url, headers, body };
+  const headers = maskedHeaders(request);
+  const direct = { handler: null, kind: 'post', to: null, isExample: false, line: `POST ${path}`, url, headers, body };
+
   return {
     at,
     topic,
@@ -75,14 +76,26 @@ export function shownDelivery(
     member,
     from: `${request.socket.remoteAddress ?? ''}:${request.socket.remotePort ?? ''}`,
     status: 200,
-    ...(caught ?? own),
+    ...(caught ?? direct),
   };
+}
+
+function maskedHeaders({ rawHeaders }: IncomingMessage): [string, string][] {
+  const headers: [string, string][] = [];
+
+  // Names and values alternate.
+  for (let index = 0; index < rawHeaders.length; index += 2) {
+    const [name = '', value = ''] = rawHeaders.slice(index, index + 2);
+    headers.push([name, isSecretName(name) ? '••••••••' : value]);
+  }
+  return headers;
 }
 
 /** The name and tags of the series, and the values of its last row. */
 function fieldsOf({ data }: ReadAlert): [string, string][] {
   const [series] = data.series;
   if (series === undefined) return [];
+
   const tags = Object.entries(series.tags).map(([tag, value]) => `${tag} ${value}`);
   const values = series.values.at(-1) ?? [];
   const columns = series.columns.flatMap((name, index): [string, string][] => {

@@ -64,6 +64,7 @@ export function windowsText(program: string, script: string, environment: NodeJS
     }
     return `"${path.replaceAll('%', '%%')}"`;
   };
+
   const call = `${written(program)} ${written(script)}`;
   const lines = /^[ -~]*$/.test(call)
     ? [`${call} %*`]
@@ -75,6 +76,7 @@ export function windowsText(program: string, script: string, environment: NodeJS
         'chcp %LAUNCHER_CODE_PAGE% <nul >nul',
         '%LAUNCHER_CALL% %*',
       ];
+
   return ['setlocal DisableDelayedExpansion', `rem ${remark}`, 'set ELECTRON_RUN_AS_NODE=1', ...lines]
     .map((line) => `@${line}\r\n`)
     .join('');

@@ -19,12 +19,15 @@ export function readEnvironment(plan: Plan, member: PlannedMember): EnvironmentF
   const locked = Object.keys(lockedValues(plan, member)).map(variableOf);
   const variables: Record<string, string> = {};
   const warnings: string[] = [];
+
   for (const [index, line] of text.split('\n').entries()) {
     const [, name, value = ''] = /^[ \t]*(KAPACITOR_[A-Z0-9_]+)=(.*)/s.exec(line.trimEnd()) ?? [];
     const ignored = `kapacitor.env, line ${index + 1} is ignored`;
-    if (name === undefined) {
-      if (!/^\s*(?:#|$)/.test(line)) warnings.push(`${ignored}: write KAPACITOR_SECTION_KEY=value`);
-    } else if (locked.includes(name)) warnings.push(`${ignored}: the lab sets ${name} itself`);
+    const isBlankOrComment = /^\s*(?:#|$)/.test(line);
+    if (isBlankOrComment) continue;
+
+    if (name === undefined) warnings.push(`${ignored}: write KAPACITOR_SECTION_KEY=value`);
+    else if (locked.includes(name)) warnings.push(`${ignored}: the lab sets ${name} itself`);
     else variables[name] = value.replace(/^(["'])(.*)\1$/, '$2');
   }
   return { variables, warnings };

@@ -24,14 +24,18 @@ export async function writeLabFiles(plan: Plan, programs: Programs): Promise<Res
     if (!text.ok) return text;
     texts.set(member.name, text.value);
   }
+
   await savePlan(plan);
   for (const [name, text] of texts) await writeFolder(plan, name, text);
+
   if (plan.data.kind === 'spawn' && plan.influx !== null) {
     await mkdir(join(plan.dir, 'influxd'), { recursive: true, mode: 0o700 });
     await writeWhole(join(plan.dir, 'influxd', 'influxdb.conf'), influxConfigText(plan.dir, plan.influx));
   }
+
   await writeLaunchers(labFiles.bin(plan.dir), ['kapacitord', 'kapacitor', 'kapacitorctl', 'kapacitor-lab'], programs);
   const samples = join(plan.dir, 'samples');
+
   // Existing samples are kept, because the user may have changed them.
   if (!existsSync(samples)) await copyFolder(join(programs.resources, 'samples'), samples);
   return ok(undefined);
@@ -44,7 +48,8 @@ export async function writeLabFiles(plan: Plan, programs: Programs): Promise<Res
 async function copyFolder(from: string, to: string): Promise<void> {
   await mkdir(to, { recursive: true, mode: 0o700 });
   for (const entry of await readdir(from, { withFileTypes: true })) {
-    const [source, target] = [join(from, entry.name), join(to, entry.name)];
+    const source = join(from, entry.name);
+    const target = join(to, entry.name);
     if (entry.isDirectory()) await copyFolder(source, target);
     else await writeFile(target, await readFile(source), { mode: 0o600 });
   }
@@ -57,8 +62,10 @@ async function copyFolder(from: string, to: string): Promise<void> {
  */
 export async function writeMemberFiles(plan: Plan, member: PlannedMember): Promise<Result<void, string>> {
   const text = await nextConfig(plan, member);
-  if (text.ok) await writeFolder(plan, member.name, text.value);
-  return text.ok ? ok(undefined) : text;
+  if (!text.ok) return text;
+
+  await writeFolder(plan, member.name, text.value);
+  return ok(undefined);
 }
 
 async function writeFolder(plan: Plan, name: string, config: string): Promise<void> {
@@ -96,6 +103,7 @@ export function memberSpec(
   const isBundled = plan.engine.kind === 'bundled';
   if (plan.engine.kind === 'path' && !existsSync(plan.engine.path))
     return err(`there is no program ${plan.engine.path}`);
+
   return ok({
     name: member.name,
     file: plan.engine.kind === 'path' ? plan.engine.path : process.execPath,

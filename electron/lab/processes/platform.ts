@@ -83,8 +83,8 @@ export interface ProcessUse {
 export async function readUse(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessUse>> {
   if (pids.length === 0 || isWindows) return new Map();
   if (process.platform !== 'linux') return useFromPs(await psOutput(pids));
-  const found = pids.map((pid) => [pid, useFromProc(pid)] as const);
-  return new Map(found.flatMap(([pid, use]) => (use === null ? [] : [[pid, use]])));
+  const uses = pids.map((pid) => [pid, useFromProc(pid)] as const);
+  return new Map(uses.flatMap(([pid, use]) => (use === null ? [] : [[pid, use]])));
 }
 
 /** Linux reports CPU time to programs in hundredths of a second, whatever unit the kernel itself uses. */
@@ -101,10 +101,13 @@ function readProc(pid: number, name: string): string {
 }
 
 function useFromProc(pid: number): ProcessUse | null {
-  const [stat, status] = [readProc(pid, 'stat'), readProc(pid, 'status')];
+  const stat = readProc(pid, 'stat');
+  const status = readProc(pid, 'status');
+
   // The second field is the program's name in parentheses. The name may itself contain spaces and parentheses.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const [user, system] = [Number(fields[11]), Number(fields[12])];
+  const user = Number(fields[11]);
+  const system = Number(fields[12]);
   const memoryKb = Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1]);
   if (!(user + system >= 0) || Number.isNaN(memoryKb)) return null;
   return { cpuMs: (user + system) * tickMs, memoryBytes: memoryKb * 1024 };

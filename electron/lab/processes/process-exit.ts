@@ -38,15 +38,16 @@ export function exitOutcome(exit: Exit): Outcome {
     case null:
       return {
         state: exit.state === 'starting' ? 'failed' : 'crashed',
-        reason: exit.failure ?? reasonOf(exit),
+        reason: exit.failure ?? unexpectedExitReason(exit),
         byFault: false,
       };
   }
 }
 
-function reasonOf(exit: Exit): string {
+function unexpectedExitReason(exit: Exit): string {
   const how =
     exit.signal === null ? `exit status ${String(exit.code ?? 'unknown')}` : `killed by ${exit.signal} from outside`;
+
   // A member that fails to start prints the cause on one line: "run: reason".
   const line =
     exit.lastLines.findLast((text) => text.startsWith('run: ')) ??
@@ -57,6 +58,7 @@ function reasonOf(exit: Exit): string {
 /** Returns undefined if the message is invalid. */
 export function readFromMember(raw: unknown): FromMember | undefined {
   if (typeof raw !== 'object' || raw === null) return undefined;
+
   const { kind, reason, services, memberId, clusterId, api, rpc, gossip } = raw as Record<string, unknown>;
   if (kind === 'failed' && typeof reason === 'string') return { kind, reason };
   if (kind === 'services' && Array.isArray(services)) return { kind, services };

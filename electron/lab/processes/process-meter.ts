@@ -35,6 +35,7 @@ export class ProcessMeter {
     const shown = [...this.infos(), host];
     const uses = await readUse(shown.flatMap(({ pid }) => (pid === null ? [] : [pid])));
     if (this.isOver) return;
+
     const now = { atMs: performance.now(), uses };
     this.onMeasured(
       shown.map(({ name, pid, state, since }) => ({ name, pid, state, since, ...loadOf(pid, this.before, now) })),

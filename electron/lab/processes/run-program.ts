@@ -15,7 +15,7 @@ export function runInTerminal(words: readonly string[]): Promise<number> {
 }
 
 /** Returns what the program prints. It has failed if it prints nothing and ends with an error. */
-export function outputOf(
+export function runForOutput(
   words: readonly string[],
   input: unknown = null,
   signal?: AbortSignal,
@@ -26,6 +26,7 @@ export function outputOf(
       const hasFailed = error !== null && (stdout === '' || error.code !== 1);
       resolve(hasFailed ? err(stderr.replace(/^kapacitor-lab: /, '').trim() || error.message) : ok(stdout));
     });
+
     // Writing fails if the program exits before it has read everything. The callback above reports the cause.
     child.stdin?.on('error', () => undefined);
     child.stdin?.end(JSON.stringify(input));

@@ -101,10 +101,13 @@ export class Supervisor {
    * for the same attempt.
    */
   async start(spec: ProcessSpec): Promise<Result<void, string>> {
-    const known = this.table.get(spec.name);
-    if (known?.child && known.expected !== null) await new Promise<void>((resolve) => known.onGone.push(resolve));
-    if (known?.child) return known.info.state === 'frozen' ? err(`${spec.name} is frozen, not stopped`) : known.started;
-    const entry = known ?? this.newEntry(spec);
+    const existing = this.table.get(spec.name);
+    if (existing?.child && existing.expected !== null)
+      await new Promise<void>((resolve) => existing.onGone.push(resolve));
+    if (existing?.child)
+      return existing.info.state === 'frozen' ? err(`${spec.name} is frozen, not stopped`) : existing.started;
+
+    const entry = existing ?? this.newEntry(spec);
     entry.spec = spec;
     entry.expected = null;
     entry.failure = null;
@@ -130,7 +133,7 @@ export class Supervisor {
   }
 
   freeze(name: string): Result<void, string> {
-    const entry = this.running(name, ['running']);
+    const entry = this.findInState(name, ['running']);
     if (!entry.ok) return entry;
     platform.freeze(entry.value.target);
     this.change(entry.value.entry, { state: 'frozen', byFault: true, reason: null });
@@ -138,7 +141,7 @@ export class Supervisor {
   }
 
   thaw(name: string): Result<void, string> {
-    const entry = this.running(name, ['frozen']);
+    const entry = this.findInState(name, ['frozen']);
     if (!entry.ok) return entry;
     platform.thaw(entry.value.target);
     this.change(entry.value.entry, { state: 'running', byFault: false, reason: null });
@@ -214,18 +217,22 @@ export class Supervisor {
       stdio: ['ignore', 'pipe', 'pipe', ...(spec.hasChannel ? (['ipc'] as const) : [])],
       windowsHide: true,
     });
+
     entry.child = child;
     if (child.pid !== undefined) this.watchdog.add(child.pid);
+
     for (const stream of [child.stdout, child.stderr]) {
       stream?.setEncoding('utf8');
       stream?.on('data', (chunk: string) => entry.log.write(chunk));
     }
-    child.on('message', (message) => this.heard(entry, message));
+
+    child.on('message', (message) => this.onMessage(entry, message));
     child.on('error', (error) => {
       entry.failure ??= error.message;
       // A process without a pid never started, so there will be no exit event.
-      if (child.pid === undefined) this.gone(entry, child, null, null);
+      if (child.pid === undefined) this.markExited(entry, child, null, null);
     });
+
     child.on('exit', (code, signal) => this.afterExit(entry, child, code, signal));
     this.change(entry, { state: 'starting', pid: child.pid ?? null, reason: null, byFault: false });
     return new Promise((resolve) => {
@@ -237,29 +244,31 @@ export class Supervisor {
   /** Waits, with a timeout, until the process is serving requests. */
   private watchStart(entry: Entry, child: ChildProcess): void {
     const deadline = Date.now() + startLimitMs;
-    const look = async (): Promise<void> => {
+    const poll = async (): Promise<void> => {
       if (entry.child !== child || entry.info.state !== 'starting') return;
-      if (!entry.spec.hasChannel && (await entry.spec.isServing())) return this.serves(entry);
+      if (!entry.spec.hasChannel && (await entry.spec.isServing())) return this.markRunning(entry);
+
       if (Date.now() > deadline) {
         entry.failure = `it did not listen within ${startLimitMs / 60_000} minutes`;
         platform.kill({ process: child, hasChannel: entry.spec.hasChannel });
         return;
       }
-      setTimeout(() => void look(), 100);
+      setTimeout(() => void poll(), 100);
     };
-    void look();
+    void poll();
   }
 
-  private heard(entry: Entry, raw: unknown): void {
+  private onMessage(entry: Entry, raw: unknown): void {
     const message = readFromMember(raw);
     if (message?.kind === 'failed') entry.failure = message.reason;
+
     if (message?.kind === 'listening') {
       this.emit({ kind: 'listening', name: entry.spec.name, message });
-      this.serves(entry);
+      this.markRunning(entry);
     }
   }
 
-  private serves(entry: Entry): void {
+  private markRunning(entry: Entry): void {
     if (entry.info.state !== 'starting') return;
     this.change(entry, { state: 'running' });
     entry.onStarted?.(ok(undefined));
@@ -276,17 +285,20 @@ export class Supervisor {
       if (isDone) return;
       isDone = true;
       clearTimeout(timer);
-      this.gone(entry, child, code, signal);
+      this.markExited(entry, child, code, signal);
     };
+
     const timer = setTimeout(done, 300);
     child.once('close', done);
   }
 
-  private gone(entry: Entry, child: ChildProcess, code: number | null, signal: NodeJS.Signals | null): void {
+  private markExited(entry: Entry, child: ChildProcess, code: number | null, signal: NodeJS.Signals | null): void {
     if (entry.child !== child) return;
+
     if (child.pid !== undefined) this.watchdog.remove(child.pid);
     entry.child = null;
     entry.log.flush();
+
     const outcome = exitOutcome({
       state: entry.info.state,
       expected: entry.expected,
@@ -295,10 +307,11 @@ export class Supervisor {
       signal,
       lastLines: entry.log.recent(5).map(({ text }) => text),
     });
+
     this.change(entry, { ...outcome, pid: null });
     entry.onStarted?.(err(outcome.reason ?? `it was stopped while starting`));
     entry.onStarted = null;
-    for (const tell of entry.onGone.splice(0)) tell();
+    for (const resolve of entry.onGone.splice(0)) resolve();
   }
 
   private async end(
@@ -307,9 +320,10 @@ export class Supervisor {
     act: (target: platform.Target) => void,
     limitMs: number,
   ): Promise<Result<void, string>> {
-    const found = this.running(name, ['starting', 'running', 'frozen']);
-    if (!found.ok) return found;
-    const { entry, target } = found.value;
+    const live = this.findInState(name, ['starting', 'running', 'frozen']);
+    if (!live.ok) return live;
+
+    const { entry, target } = live.value;
     entry.expected = expected;
     await new Promise<void>((resolve) => {
       const timer = setTimeout(() => platform.kill(target), limitMs);
@@ -322,7 +336,7 @@ export class Supervisor {
     return ok(undefined);
   }
 
-  private running(
+  private findInState(
     name: string,
     states: readonly ProcessState[],
   ): Result<{ entry: Entry; target: platform.Target }, string> {

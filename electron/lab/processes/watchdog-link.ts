@@ -51,13 +51,15 @@ export class WatchdogLink {
       detached: true,
       stdio: ['pipe', 'ignore', 'ignore'],
     });
+
     watchdog.on('error', (error) => this.onTrouble(`the watchdog did not start: ${error.message}`));
     // Writing fails if the watchdog has just died. That can be ignored, because the `exit` handler below starts a new
     // watchdog.
     watchdog.stdin?.on('error', () => undefined);
     watchdog.on('exit', (code, signal) => {
       if (this.isClosing) return;
-      this.onTrouble(`the watchdog ended (${signal ?? `status ${String(code)}`}) and is being restarted`);
+      const cause = signal ?? `status ${String(code)}`;
+      this.onTrouble(`the watchdog ended (${cause}) and is being restarted`);
       this.watchdog = this.open();
       for (const [pid, started] of this.children) this.watchdog.stdin?.write(`+${pid} ${started}\n`);
     });

@@ -27,17 +27,21 @@ export async function applyProfile(running: RunningLab): Promise<Result<string, 
   // A profile is untrusted, and its handlers could run programs. Continue only if `isSandboxed` is set, which sends all
   // alerts to the inbox instead of running the handlers.
   if (!plan.isSandboxed) return err(`this lab was not opened from a profile; delete ${file}`);
+
   const profile = withReplaced(read.value, inboxPlaceholder, inboxUrl(plan));
   const refused = await define(plan, profile);
   if (!refused.ok) return refused;
+
   if (refused.value.length > 0) {
     // Remove all definitions from the profile, so that the next start applies only its other parts. The members have
     // already stored the valid definitions, and would reject the invalid ones again.
     await writeWhole(file, profileText({ ...profile, templates: [], tasks: [], handlers: [] }));
     return err(`the members refused ${refused.value.join('; ')}. Start the lab again to run the rest of the profile.`);
   }
+
   const restored = await restoreState(running, profile);
   if (!restored.ok) return restored;
+
   await rm(file);
   return ok([...new Set(profile.tasks.map(({ id }) => id))].join(', '));
 }
@@ -48,13 +52,14 @@ async function define(plan: Plan, { templates, tasks, handlers }: Profile): Prom
   for (const [index, { name, api: port }] of plan.members.entries()) {
     const api = retryingClient(ownerUrl(plan, port));
     if (!api.ok) return api;
-    const own = <T extends { members: string[] }>(all: readonly T[]): Omit<T, 'members'>[] =>
-      all.flatMap(({ members, ...definition }) => (members.includes(name) ? [definition] : []));
+
+    const ofMember = <T extends { members: string[] }>(definitions: readonly T[]): Omit<T, 'members'>[] =>
+      definitions.flatMap(({ members, ...definition }) => (members.includes(name) ? [definition] : []));
     const copied = await copyDefinitions(
       // Handlers are shared across the cluster, so it is enough to send them to the first member of one.
       {
-        templates: own(templates),
-        tasks: own(tasks),
+        templates: ofMember(templates),
+        tasks: ofMember(tasks),
         handlers: index === 0 || plan.isUnjoined === true ? handlers : [],
         unreadable: [],
       },
@@ -83,6 +88,7 @@ async function restoreState(running: RunningLab, { data, links, members }: Profi
   for (const change of changes) if (!change.ok) return err(change.error.message);
   for (const { from, to, ...settings } of links) context.faults.setLinks([{ from, to }], settings, Date.now());
   running.faultsChanged();
+
   for (const { name, fault } of members) {
     const caused = fault === null ? ok(undefined) : await causeFault(context, name, fault);
     if (!caused.ok) return caused;

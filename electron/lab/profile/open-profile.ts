@@ -7,15 +7,17 @@ import { mkdir } from 'node:fs/promises';
 import { parse } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { alertsIn } from '../../../member/health/routes/outline.ts';
+import type { Exercise } from '../../contract/exercise.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { compileOutline } from '../../watch/outlines.ts';
-import { keepExercise } from '../exercise/exercise-file.ts';
+import { saveExercise, type SavedExercise } from '../exercise/exercise-file.ts';
 import { labFiles, savePlan } from '../storage/lab-files.ts';
 import { newFolder, type LabFolder } from '../storage/lab-folder.ts';
 import { inboxUrl, memberConfig, memberDir } from '../provisioning/member-config.ts';
-import { soundPlan } from '../provisioning/sound-plan.ts';
-import { keepOwnScenario } from '../scenarios/own-scenarios.ts';
-import { inboxPlaceholder, profileText, readProfile, withCause, withReplaced } from './profile-file.ts';
+import type { Plan } from '../provisioning/plan.ts';
+import { makeValidPlan } from '../provisioning/valid-plan.ts';
+import { saveOwnScenario } from '../scenarios/own-scenarios.ts';
+import { inboxPlaceholder, profileText, readProfile, withCause, withReplaced, type Profile } from './profile-file.ts';
 import { withOptions } from './profile-options.ts';
 import { shareTasksPath } from '../../contract/script-sharing.ts';
 import { withTaskSharing } from '../provisioning/member-setting.ts';
@@ -32,55 +34,87 @@ export async function openProfile(
   const read = readProfile(file.text);
   if (!read.ok) return read;
   const profile = withCause(read.value, randomInt);
-  const { members, redundancy, delayPerMemberMs, data, joined, exercise } = profile;
-  const folder = newFolder(home, taken, parse(file.name).name.slice(0, 40).match(/\w+/g)?.join('-'));
-  // Profiles are untrusted. Setting `isSandboxed` prevents their handlers from running programs or paging anyone.
+  const folder = newFolder(home, taken, labNameFor(file.name));
+
+  const plan = await planFor(profile, folder);
+  if (!plan.ok) return plan;
+
+  const written = await writeConfigs(plan.value, profile);
+  if (!written.ok) return written;
+
+  for (const { name, text } of profile.scenarios ?? []) {
+    const saved = await saveOwnScenario(folder.dir, name, text);
+    if (!saved.ok) return saved;
+  }
+
+  await writeWhole(labFiles.pendingProfile(folder.dir), profileText(profile));
+  if (profile.exercise !== undefined)
+    await saveExercise(folder.dir, await completeExercise(profile.exercise, read.value));
+
+  // The plan is written last, because a folder without one is not listed as a lab.
+  await savePlan(plan.value);
+  return ok(folder);
+}
+
+/** Undefined if the file's name has no letters or digits. */
+function labNameFor(fileName: string): string | undefined {
+  const words = parse(fileName).name.slice(0, 40).match(/\w+/g);
+  return words?.join('-');
+}
+
+async function planFor(profile: Profile, folder: LabFolder): Promise<Result<Plan, string>> {
+  const { members, redundancy, delayPerMemberMs, data, joined } = profile;
+  const sharesTasks = members.every(({ options }) => options[shareTasksPath] === true);
   const wanted = {
+    ...folder,
     members: members.length,
     redundancy,
     delayPerMemberMs,
+    data: { kind: data.source },
     isUnjoined: joined === false,
+    // Profiles are untrusted, so their handlers must not run programs or page anyone.
     isSandboxed: true,
-    settings: withTaskSharing(
-      [],
-      members.every(({ options }) => options[shareTasksPath] === true),
-    ),
+    settings: withTaskSharing([], sharesTasks),
   };
-  const planned = await soundPlan({ ...folder, ...wanted, data: { kind: data.source } }, null);
-  if (!planned.ok) return planned;
-  const named = planned.value.members.map((member, index) => ({ ...member, name: members[index]?.name ?? '' }));
-  const plan = { ...planned.value, members: named };
 
-  const filled = withReplaced(profile, inboxPlaceholder, inboxUrl(plan));
+  const planned = await makeValidPlan(wanted, null);
+  if (!planned.ok) return planned;
+
+  const named = planned.value.members.map((member, index) => ({ ...member, name: members[index]?.name ?? '' }));
+  return ok({ ...planned.value, members: named });
+}
+
+/** Writes each member's kapacitor.conf with the profile's options. If one is invalid, none is written. */
+async function writeConfigs(plan: Plan, profile: Profile): Promise<Result<void, string>> {
+  const { members } = withReplaced(profile, inboxPlaceholder, inboxUrl(plan));
   const configs = new Map<string, string>();
-  for (const [index, member] of named.entries()) {
+
+  for (const [index, member] of plan.members.entries()) {
     const usual = memberConfig(plan, member);
-    const config = usual.ok ? withOptions(usual.value, filled.members[index]?.options ?? {}) : usual;
+    const config = usual.ok ? withOptions(usual.value, members[index]?.options ?? {}) : usual;
     if (!config.ok) return err(`${member.name}: ${config.error}`);
     configs.set(member.name, config.value);
   }
+
   for (const [name, text] of configs) {
     await mkdir(memberDir(plan, name), { recursive: true, mode: 0o700 });
     await writeWhole(labFiles.memberConfig(plan.dir, name), text);
   }
-  for (const { name, text } of profile.scenarios ?? []) {
-    const kept = await keepOwnScenario(plan.dir, name, text);
-    if (!kept.ok) return kept;
-  }
-  await writeWhole(labFiles.pendingProfile(plan.dir), profileText(profile));
-  if (exercise !== undefined) {
-    const countsTogether = profile.profile < 5 && (exercise.explanation ?? exercise.check.receiver) === undefined;
-    // A file need not name its receiver, which may be a log file.
-    const { handlers, tasks } = read.value;
-    const inScripts = (await Promise.all(tasks.map(compileOutline)))
-      .flatMap(alertsIn)
-      .flatMap((alert) => alert.handlers);
-    const onlyLogs =
-      handlers.every(({ kind }) => kind === 'log') && [...handlers, ...inScripts].some(({ kind }) => kind === 'log');
-    const check = { ...(onlyLogs && !countsTogether && { receiver: 'log' }), ...exercise.check };
-    await keepExercise(plan.dir, { ...exercise, check, countsTogether });
-  }
-  // The plan is written last, because a folder without one is not listed as a lab.
-  await savePlan(plan);
-  return ok(folder);
+  return ok(undefined);
+}
+
+/** Decides whose messages count, if the exercise names no receiver. `original` is the profile without a cause. */
+async function completeExercise(exercise: Exercise, original: Profile): Promise<SavedExercise> {
+  const usesNewFields = exercise.explanation !== undefined || exercise.check.receiver !== undefined;
+  const countsTogether = original.profile < 5 && !usesNewFields;
+
+  // Log files usually don't count as receivers, but here they may be the only ones.
+  const { handlers, tasks } = original;
+  const outlines = await Promise.all(tasks.map(compileOutline));
+  const inScripts = outlines.flatMap(alertsIn).flatMap((alert) => alert.handlers);
+  const isLog = ({ kind }: { readonly kind: string }): boolean => kind === 'log';
+  const onlyLogs = handlers.every(isLog) && [...handlers, ...inScripts].some(isLog);
+
+  const check = { ...(onlyLogs && !countsTogether && { receiver: 'log' }), ...exercise.check };
+  return { ...exercise, check, countsTogether };
 }

@@ -32,7 +32,7 @@ const memberList = z.array(member).min(1).max(20);
 const taskList = z.array(taskSchema.extend(holders));
 const handlerList = z.array(handlerSchema.extend({ topic: z.string() }));
 
-/** Replaces these parts of the profile, and adds hints. */
+/** One way in which an exercise's lab can be broken. It replaces these parts of the profile, and adds hints. */
 const cause = z.strictObject({
   hints: hintList,
   explanation: exerciseSchema.shape.explanation,
@@ -79,35 +79,56 @@ export function profileText(profile: Profile): string {
 export function readProfile(text: string): Result<Profile, string> {
   const value = parseYamlWith(parse, text);
   if (!value.ok) return err(`this is not a lab profile: ${value.error}`);
+
   const version = z.object({ profile: z.number() }).safeParse(value.value).data?.profile;
   if (version === undefined) return err('this is not a lab profile: the line "profile: 1" is missing');
+
   const newer = newerFile('profile', value.value, 'profile');
   if (newer !== undefined) return err(newer);
+
   const read = profileSchema.safeParse(value.value);
   if (!read.success)
     return err(
       `the profile is incomplete or has an invalid value; check ${describeSchemaIssue(read.error, 'the file')}`,
     );
-  const { source, paused, incidents, series = [] } = read.data.data;
+
+  const problem = dataProblem(read.data, text) ?? scenarioProblem(read.data) ?? nameProblemInAnyCause(read.data);
+  return problem === null ? ok(read.data) : err(problem);
+}
+
+/** `text` is the profile's file, for the line numbers. */
+function dataProblem({ data, exercise }: Profile, text: string): string | null {
+  const { source, paused, incidents, series = [] } = data;
   if (source === 'none' && (paused || incidents.length > 0))
-    return err('data: paused and incidents need sample data; set source to generator');
-  const { exercise } = read.data;
+    return 'data: paused and incidents need sample data; set source to generator';
   if (source === 'none' && exercise !== undefined)
-    return err('data: an exercise needs sample data; set source to generator');
-  for (const one of series) {
-    const described = readSeries(one.text);
-    if (!described.ok) return err(`the series ${one.name}: ${problemInFile(described.error, one.text, text)}`);
+    return 'data: an exercise needs sample data; set source to generator';
+
+  for (const described of series) {
+    const read = readSeries(described.text);
+    if (!read.ok) return `the series ${described.name}: ${problemInFile(read.error, described.text, text)}`;
   }
-  const broken = read.data.scenarios?.map((one) => readScenario(one.name, one.text)).find((one) => !one.ok);
-  if (broken?.ok === false) return broken;
-  const variants = [read.data, ...(exercise?.causes ?? []).map((_, index) => withCause(read.data, () => index))];
-  const [problem] = variants.flatMap((variant) => nameProblem(variant) ?? []);
-  return problem === undefined ? ok(read.data) : err(problem);
+  return null;
+}
+
+function scenarioProblem({ scenarios = [] }: Profile): string | null {
+  for (const scenario of scenarios) {
+    const read = readScenario(scenario.name, scenario.text);
+    if (!read.ok) return read.error;
+  }
+  return null;
+}
+
+function nameProblemInAnyCause(profile: Profile): string | null {
+  const causes = profile.exercise?.causes ?? [];
+  const variants = [profile, ...causes.map((_, index) => withCause(profile, () => index))];
+  return variants.map(nameProblem).find((problem) => problem !== null) ?? null;
 }
 
 /** The profile with one of its exercise's causes. `draw` chooses a number below `count`. */
 export function withCause(profile: Profile, draw: (count: number) => number): Profile {
   if (profile.exercise?.causes === undefined) return profile;
+
   const { causes, ...exercise } = profile.exercise;
   const { hints, explanation, ...parts } = causes[draw(causes.length || 1)] ?? { hints: [] };
   return {
@@ -129,9 +150,10 @@ function nameProblem({ members, links, templates, tasks }: Profile): string | nu
   const names = members.map((one) => one.name);
   const twice = names.find((one, index) => names.indexOf(one) !== index);
   if (twice !== undefined) return `the member ${twice} is listed twice`;
-  const stranger = [
+
+  const unknown = [
     ...links.flatMap(({ from, to }) => [from, to]),
     ...[...templates, ...tasks].flatMap((definition) => definition.members),
   ].find((one) => !names.includes(one));
-  return stranger === undefined ? null : `${stranger} is not one of the members ${names.join(', ')}`;
+  return unknown === undefined ? null : `${unknown} is not one of the members ${names.join(', ')}`;
 }

@@ -35,6 +35,7 @@ const harmless = [
 function portableField(path: string): Field<unknown> | null {
   const option = /^[a-z\d-]+(\.\d+)?(\.[a-z_-]+)?$/.test(path) ? optionAt(path) : undefined;
   if (option === undefined || option.field.secret) return null;
+
   const isPortable = isAlertService(option.section)
     ? !namesFile(option.key)
     : harmless.some((pattern) => pattern.test(path));
@@ -49,29 +50,35 @@ export function changedOptions(
   values: ExplainedValues,
   usual: ExplainedValues,
 ): { options: Options; leftOut: string[] } {
-  const all = Object.entries(values).flatMap(([path, { text }]) => {
+  const described = Object.entries(values).flatMap(([path, { text }]) => {
     const option = optionAt(path);
     if (option === undefined) return [];
     const standard = tomlValue(option.field, option.field.default);
     const isChanged = text !== (usual[path]?.text ?? standard);
     return [{ ...option, path, text, isChanged, isDefault: text === standard }];
   });
-  const changedSections = new Set(all.filter(({ isChanged }) => isChanged).map(({ section }) => section));
+
+  const changedSections = new Set(described.filter(({ isChanged }) => isChanged).map(({ section }) => section));
   const options: Options = {};
   const leftOut: string[] = [];
-  for (const { path, section, key, text, isChanged, isDefault } of all) {
+
+  for (const { path, section, key, text, isChanged, isDefault } of described) {
     // In a profile, a list section such as [[slack]] replaces the default list entirely. So if any part of the list has
     // changed, all its elements must be saved.
     const isInChangedList = isAlertService(section) && sections[section].repeats && changedSections.has(section);
-    if (!(isInChangedList ? !isDefault || key === sections[section].elementKey : isChanged)) continue;
-    if (portableField(path) === null) leftOut.push(path);
-    else {
-      const value = valueWithoutSecrets(key, toml.parse(`value = ${text}`)['value'], (found) => {
-        if (found.by === 'name' || withPlaceholder(found) !== found.text) leftOut.push(path);
-        return withPlaceholder(found);
-      });
-      options[path] = z.json().parse(value);
+    const isSaved = isInChangedList ? !isDefault || key === sections[section].elementKey : isChanged;
+    if (!isSaved) continue;
+
+    if (portableField(path) === null) {
+      leftOut.push(path);
+      continue;
     }
+
+    const value = valueWithoutSecrets(key, toml.parse(`value = ${text}`)['value'], (secret) => {
+      if (secret.by === 'name' || withPlaceholder(secret) !== secret.text) leftOut.push(path);
+      return withPlaceholder(secret);
+    });
+    options[path] = z.json().parse(value);
   }
   return { options, leftOut };
 }
@@ -85,6 +92,7 @@ export function withOptions(file: string, options: Options): Result<string, stri
     texts.set(path, tomlValue(field, value));
     for (const [secret, text] of placeholdersBeside(path)) texts.set(secret, text);
   }
+
   const changed = [...texts].reduce((text, [path, value]) => withTomlChange(text, { path, value }), file);
   const { problem } = explainConfig(changed, {});
   return problem === null ? ok(changed) : err(problem.message);

@@ -8,10 +8,10 @@ import { isIncidentRule } from '../../contract/shipped-rules.ts';
 import type { HostState, ProcessState } from '../../contract/state.ts';
 import { unreadableLines } from '../../deploy/server/unreadable.ts';
 import { memberState } from '../../watch/member-state.ts';
-import { definitionsOf } from '../comparison.ts';
+import { fetchDefinitions } from '../comparison.ts';
 import { readConfig } from '../configuration.ts';
 import { isInboxFault } from '../../contract/inbox-faults.ts';
-import type { ProcessFault } from '../faults/fault-book.ts';
+import type { ProcessFault } from '../faults/fault-registry.ts';
 import type { Definitions } from '../../deploy/server/definitions.ts';
 import { withoutSecrets } from '../../deploy/secrets.ts';
 import { runningMembers } from '../lab-context.ts';
@@ -37,18 +37,20 @@ export async function saveProfile(
   const [members, definitions] = await Promise.all([describeMembers(running), describeDefinitions(running)]);
   if (!members.ok) return members;
   if (!definitions.ok) return definitions;
-  const own = [...readOwnScenarios(plan.dir)];
-  const scenarios = own.flatMap(([name, text]) =>
+
+  const scenarioFiles = [...readOwnScenarios(plan.dir)];
+  const scenarios = scenarioFiles.flatMap(([name, text]) =>
     text.ok && readScenario(name, text.value).ok ? { name, text: text.value } : [],
   );
+
   const data = describeData(store.state);
   if (exercise !== null && data.source === 'none')
     return failure('wrong-state', 'an exercise needs a lab with sample data');
-  const needsVersion3 = data.series !== undefined || data.incidents.some(({ incident }) => isIncidentRule(incident));
+
   const clusters = new Set(store.state.members.map(({ clusterId }) => clusterId)).size;
   const isUnjoined = clusters > 1 && clusters === plan.members.length;
   const profile: Profile = {
-    profile: exercise !== null ? 5 : isUnjoined ? 4 : needsVersion3 ? 3 : scenarios.length > 0 ? 2 : 1,
+    profile: oldestVersion({ exercise, isUnjoined, data, hasScenarios: scenarios.length > 0 }),
     redundancy: plan.redundancy,
     delayPerMemberMs: plan.delayPerMemberMs,
     ...(isUnjoined && { joined: false }),
@@ -59,18 +61,44 @@ export async function saveProfile(
     ...(scenarios.length === 0 ? {} : { scenarios }),
     ...(exercise !== null && { exercise }),
   };
+
   const notes = new Set([...members.value.notes, ...definitions.value.notes]);
   if (clusters > 1 && !isUnjoined) notes.add('The profile joins all members into one cluster.');
   if (sharesTasks(plan.settings) && profile.tasks.some((task) => task.members.length < plan.members.length))
     notes.add('The members share their tasks, so the new lab has one version of each task, on all members.');
-  if (scenarios.length < own.length) notes.add('Scenarios that can’t be read were left out.');
-  if (plan.data.kind === 'url') notes.add('Your InfluxDB was left out, so the profile has no data source.');
-  if (running.context.faults.active().some(({ kind }) => isInboxFault(kind)))
-    notes.add('The fault of the inbox was left out.');
-  if (running.context.faults.active().some(({ kind }) => kind === 'clock' || kind === 'no-data'))
-    notes.add('Wrong clocks and cut-off data were left out.');
-  if (plan.engine.kind === 'path') notes.add(`The profile runs the bundled member, not ${plan.engine.path}.`);
+  if (scenarios.length < scenarioFiles.length) notes.add('Scenarios that can’t be read were left out.');
+  for (const note of leftOutNotes(running)) notes.add(note);
+
   return ok({ text: profileText(withReplaced(profile, inboxUrl(plan), inboxPlaceholder)), notes: [...notes] });
+}
+
+interface Contents {
+  readonly exercise: Exercise | null;
+  readonly isUnjoined: boolean;
+  readonly data: Profile['data'];
+  readonly hasScenarios: boolean;
+}
+
+/** The oldest format that can hold these contents, so that older releases can open the profile. */
+function oldestVersion({ exercise, isUnjoined, data, hasScenarios }: Contents): Profile['profile'] {
+  if (exercise !== null) return 5;
+  if (isUnjoined) return 4;
+  if (data.series !== undefined || data.incidents.some(({ incident }) => isIncidentRule(incident))) return 3;
+  return hasScenarios ? 2 : 1;
+}
+
+/** What the lab has, and no profile can describe. */
+function leftOutNotes({ context }: RunningLab): readonly string[] {
+  const { data, engine } = context.plan;
+  const faultKinds = context.faults.active().map(({ kind }) => kind);
+  const notes: string[] = [];
+
+  if (data.kind === 'url') notes.push('Your InfluxDB was left out, so the profile has no data source.');
+  if (faultKinds.some(isInboxFault)) notes.push('The fault of the inbox was left out.');
+  if (faultKinds.includes('clock') || faultKinds.includes('no-data'))
+    notes.push('Wrong clocks and cut-off data were left out.');
+  if (engine.kind === 'path') notes.push(`The profile runs the bundled member, not ${engine.path}.`);
+  return notes;
 }
 
 /**
@@ -92,15 +120,19 @@ async function describeMembers(running: RunningLab): Promise<Described<'members'
   const { plan } = running.context;
   const members: Profile['members'] = [];
   const notes: string[] = [];
+
   for (const member of plan.members) {
     const { name } = member;
     const config = await readConfig(plan, running, name);
     if (!config.ok) return config;
+
     const usual = memberConfig({ ...plan, settings: [] }, member);
     if (!usual.ok) return failure('invalid-input', usual.error);
+
     const { values, locked } = config.value;
     const { options, leftOut } = changedOptions(values, explainConfig(usual.value, {}).values);
     members.push({ name, options, fault: faults[memberState(running.context, name)?.process ?? 'running'] ?? null });
+
     notes.push(
       ...leftOut
         .filter((path) => !locked.includes(path))
@@ -114,9 +146,10 @@ async function describeDefinitions(running: RunningLab): Promise<Described<'temp
   const read = new Map<string, Definitions>();
   const notes: string[] = [];
   for (const { name } of runningMembers(running.context)) {
-    const found = await definitionsOf(running, name);
-    if (!found.ok) return failure('unreachable', found.error);
-    const { definitions, removed } = withoutSecrets(found.value);
+    const fetched = await fetchDefinitions(running, name);
+    if (!fetched.ok) return failure('unreachable', fetched.error);
+
+    const { definitions, removed } = withoutSecrets(fetched.value);
     read.set(name, definitions);
     notes.push(
       ...removed.map((place) => `A secret was removed from ${place}.`),
@@ -138,11 +171,14 @@ async function describeDefinitions(running: RunningLab): Promise<Described<'temp
         else same.members.push(name);
       }
     }
+
     return distinct.map(({ definition, members }) => ({
       ...definition,
       members: members.length === read.size ? [...members, ...down].toSorted() : members,
     }));
   };
-  const [templates, tasks] = [withHolders((one) => one.templates), withHolders((one) => one.tasks)];
+
+  const templates = withHolders((definitions) => definitions.templates);
+  const tasks = withHolders((definitions) => definitions.tasks);
   return ok({ part: { templates, tasks, handlers: [...first.handlers] }, notes });
 }

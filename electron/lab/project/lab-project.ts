@@ -8,23 +8,24 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { IgnoredFile, ProjectDefinition, ProjectFile } from '../../../member/api/project.ts';
 import { errorText } from '../../../member/base/error-text.ts';
-import { settingsFile } from '../../../member/base/project-files.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import type { FollowedFile, ProjectState } from '../../contract/project.ts';
 import { commandLine } from '../../contract/shell-word.ts';
 import { retryingClient } from '../../watch/api-transport.ts';
-import { projectDefinitionKey, MemberSync } from '../../deploy/folder/member-sync.ts';
+import { MemberSync } from '../../deploy/folder/member-sync.ts';
 import { folderStamp, fullPath } from '../../deploy/folder/project-folder.ts';
 import { ProjectReader } from '../../deploy/folder/project-reader.ts';
 import { ownerUrl, runningMembers } from '../lab-context.ts';
 import type { LabCore } from '../lab-core.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import type { RunningLab } from '../running-lab.ts';
+import { SerialQueue } from '../serial-queue.ts';
 import { noProject, readProjectRecord, saveProjectRecord, type ProjectRecord } from './project-record.ts';
+import { sendProject } from './send-project.ts';
 
 type Done = Result<void, LabError>;
 
-const lookEveryMs = 150;
+const pollIntervalMs = 150;
 /** Git and editors write several files, or one file in several steps. */
 const settleMs = 30;
 
@@ -45,20 +46,21 @@ export class LabProject {
   private isBusy = false;
   /** The folder's stamp and the running members when they were last looked at. */
   private seen = nothingSeen;
-  private queue: Promise<unknown> = Promise.resolve();
+  private readonly queue = new SerialQueue();
   private timer: NodeJS.Timeout | null = null;
 
   constructor(lab: LabCore, program: string) {
     this.lab = lab;
     this.reader = new ProjectReader(program);
     lab.store.watch(() => {
-      if (lab.isUp !== (this.timer !== null)) this.labChanged();
+      if (lab.isUp !== (this.timer !== null)) this.restartPolling();
     });
   }
 
   get state(): ProjectState | null {
     const { dir, isTrusted, isFollowed, environment } = this.record;
     if (dir === null) return null;
+
     const { isBusy, problem, ignored } = this;
     return {
       dir,
@@ -82,58 +84,70 @@ export class LabProject {
   }
 
   /** Opening the same folder again keeps its trust, and its environment unless one is given. An empty name means none. */
-  open(wanted: string, trusts: boolean, given?: string): Promise<Done> {
-    const dir = fullPath(wanted);
-    const flags = [...(trusts ? ['--trust'] : []), ...(given === undefined ? [] : ['--env', given])];
-    return this.change(['project', dir, ...flags], async (running) => {
-      const stamp = folderStamp(dir);
-      if (!stamp.ok) return failure('not-found', stamp.error);
-      const isSame = this.record.dir === dir;
-      const isTrusted = trusts || (isSame && this.record.isTrusted);
-      const environment = (given ?? (isSame ? this.record.environment : '')) || undefined;
-      const read =
-        given === undefined || environment === undefined ? null : await this.reader.read({ dir, environment });
-      if (read?.ok === false) return failure('not-found', read.error);
-      const refusal = this.awayRefusal(isSame, isTrusted);
-      if (refusal !== null) return refusal;
-      const removed = isSame ? ok(undefined) : await this.removeAll();
-      const guarded = removed.ok ? await this.guard(running, isTrusted) : removed;
-      if (environment !== this.record.environment) this.seen = nothingSeen;
-      if (guarded.ok) await this.keep({ dir, isTrusted, isFollowed: true, environment });
-      return guarded;
-    });
+  open(folder: string, trusts: boolean, environment?: string): Promise<Done> {
+    const dir = fullPath(folder);
+    const words = ['project', dir];
+    if (trusts) words.push('--trust');
+    if (environment !== undefined) words.push('--env', environment);
+
+    return this.change(words, (running) => this.switchTo(running, dir, trusts, environment));
+  }
+
+  private async switchTo(running: RunningLab, dir: string, trusts: boolean, chosen?: string): Promise<Done> {
+    const stamp = folderStamp(dir);
+    if (!stamp.ok) return failure('not-found', stamp.error);
+
+    const isSame = this.record.dir === dir;
+    const isTrusted = trusts || (isSame && this.record.isTrusted);
+    const remembered = isSame ? this.record.environment : undefined;
+    const environment = (chosen ?? remembered) || undefined;
+
+    if (chosen !== undefined && environment !== undefined) {
+      const read = await this.reader.read({ dir, environment });
+      if (!read.ok) return failure('not-found', read.error);
+    }
+
+    const refusal = this.awayRefusal(isSame, isTrusted);
+    if (refusal !== null) return refusal;
+
+    const removed = isSame ? ok(undefined) : await this.removeAll();
+    const sandboxed = removed.ok ? await updateSandbox(running, isTrusted) : removed;
+    if (environment !== this.record.environment) this.seen = nothingSeen;
+    if (sandboxed.ok) await this.saveRecord({ dir, isTrusted, isFollowed: true, environment });
+    return sandboxed;
   }
 
   /** Removes the project's definitions from the members. Its files stay. */
   close(): Promise<Done> {
     return this.change(['project', '--close'], async (running) => {
       const removed = this.refusalIfAway(() => true) ?? (await this.removeAll());
-      return removed.ok ? this.guard(running, true) : removed;
+      return removed.ok ? updateSandbox(running, true) : removed;
     });
   }
 
   async setFollowed(isFollowed: boolean): Promise<void> {
-    await this.queued(() => this.keep({ isFollowed }));
+    await this.queue.run(() => this.saveRecord({ isFollowed }));
     await this.refresh();
   }
 
   /** Reads the folder now, and sends again what has failed. With `isAll`, it compares every file with every member. */
   async refresh(isAll = false): Promise<void> {
-    await this.queued(() => {
+    await this.queue.run(() => {
       for (const member of this.members.values()) member.forget(isAll);
       this.seen = { ...this.seen, members: '' };
-      return this.look();
+      return this.poll();
     });
   }
 
   private async change(words: readonly string[], work: (running: RunningLab) => Promise<Done>): Promise<Done> {
     const done = await this.lab.act(commandLine('kapacitor-lab', ...words), (running) =>
-      this.queued(async () => {
+      this.queue.run(async () => {
         const saved = readProjectRecord(this.lab.plan.dir);
         if (!saved.ok) return failure('refused', saved.error);
         return work(running);
       }),
     );
+
     await this.refresh();
     return done;
   }
@@ -155,27 +169,17 @@ export class LabProject {
     return failure('wrong-state', `${away.name} is ${away.process}; kapacitor-lab fault heal brings it back`);
   }
 
-  /** Sends all alerts to the inbox while an untrusted folder is open. A lab with copied tasks stays that way. */
-  private async guard(running: RunningLab, isTrusted: boolean): Promise<Done> {
-    const { engine, isSandboxed, isSandboxLiftable } = this.lab.plan;
-    if (isTrusted)
-      return isSandboxLiftable === true
-        ? running.redirectAlerts({ isSandboxed: false, isSandboxLiftable: false })
-        : ok(undefined);
-    if (engine.kind === 'path')
-      return failure(
-        'refused',
-        "this lab runs another kapacitord, whose alerts can't be sent to the inbox; trust the folder to open it",
-      );
-    return isSandboxed ? ok(undefined) : running.redirectAlerts({ isSandboxed: true, isSandboxLiftable: true });
-  }
-
   private async removeAll(): Promise<Done> {
     const gone = [...this.record.gone, ...Object.values(this.record.good)];
-    [this.files, this.ignored, this.problem, this.seen] = [[], [], null, nothingSeen];
+    this.files = [];
+    this.ignored = [];
+    this.problem = null;
+    this.seen = nothingSeen;
     this.reader.close();
-    await this.keep({ ...noProject, gone });
+
+    await this.saveRecord({ ...noProject, gone });
     await this.send();
+
     const reached = runningMembers(this.lab).map(({ name }) => this.syncOf(name));
     const left = this.record.gone.find((one) => !reached.every((sync) => sync.lacks(one)));
     return left === undefined
@@ -183,17 +187,20 @@ export class LabProject {
       : failure('refused', `the ${left.name.kind} ${left.name.id} could not be removed from every member`);
   }
 
-  private labChanged(): void {
+  /** Polls the folder for as long as the lab is up. */
+  private restartPolling(): void {
     if (this.timer !== null) clearInterval(this.timer);
     this.timer = null;
     if (!this.lab.isUp) return this.reader.close();
-    let isLooking = false;
+
+    let isPolling = false;
     this.timer = setInterval(() => {
-      if (isLooking || this.record.dir === null) return;
-      isLooking = true;
-      void this.queued(() => this.look()).finally(() => (isLooking = false));
-    }, lookEveryMs).unref();
-    void this.queued(async () => {
+      if (isPolling || this.record.dir === null) return;
+      isPolling = true;
+      void this.queue.run(() => this.poll()).finally(() => (isPolling = false));
+    }, pollIntervalMs).unref();
+
+    void this.queue.run(async () => {
       const saved = readProjectRecord(this.lab.plan.dir);
       if (!saved.ok) this.lab.running?.context.journal.write({ kind: 'trouble', message: saved.error });
       this.record = saved.ok ? saved.value : noProject;
@@ -202,84 +209,59 @@ export class LabProject {
     });
   }
 
-  private async look(): Promise<void> {
+  /** Sends the project to the members, if the folder or the members' processes have changed since the last poll. */
+  private async poll(): Promise<void> {
     const { dir } = this.record;
     if (!this.lab.isUp) return;
-    if (dir === null) return this.tell();
+    if (dir === null) return this.notifyListeners();
+
     const members = this.lab.store.state.members.map(({ name, pid, process }) => `${name} ${pid} ${process}`).join();
-    const [stamp, before] = [folderStamp(dir), this.seen];
-    const isChanged = !isDeepStrictEqual(stamp, before.stamp);
-    if (!isChanged && members === before.members) return;
-    if (isChanged) {
+    const stamp = folderStamp(dir);
+    const hasFolderChanged = !isDeepStrictEqual(stamp, this.seen.stamp);
+    const haveMembersChanged = members !== this.seen.members;
+    if (!hasFolderChanged && !haveMembersChanged) return;
+
+    if (hasFolderChanged) {
       await pause(settleMs);
-      if (!isDeepStrictEqual(folderStamp(dir), stamp)) return this.look();
-      const read = stamp.ok ? await this.reader.read({ dir, environment: this.record.environment }) : stamp;
-      this.problem = read.ok ? null : read.error;
-      if (read.ok) [this.files, this.ignored] = [read.value.files, read.value.ignored];
+      if (!isDeepStrictEqual(folderStamp(dir), stamp)) return this.poll();
+
+      this.problem = stamp.ok ? await this.readFiles(dir) : stamp.error;
     }
     this.seen = { stamp, members };
+
     // What failed while a member was away may work now.
-    if (members !== before.members) for (const member of this.members.values()) member.forget(false);
+    if (haveMembersChanged) for (const member of this.members.values()) member.forget(false);
+
     this.isBusy = this.record.isFollowed && this.problem === null;
-    this.tell();
+    this.notifyListeners();
     if (!this.isBusy) return;
+
     await this.send().catch((error: unknown) => (this.problem = errorText(error)));
     this.isBusy = false;
-    this.tell();
+    this.notifyListeners();
+  }
+
+  /** Returns why the folder can't be read, or null. */
+  private async readFiles(dir: string): Promise<string | null> {
+    const read = await this.reader.read({ dir, environment: this.record.environment });
+    if (!read.ok) return read.error;
+
+    this.files = read.value.files;
+    this.ignored = read.value.ignored;
+    return null;
   }
 
   private async send(): Promise<void> {
-    const { files, record } = this;
-    const defined = new Set(
-      files.flatMap(({ definition }) => (definition === null ? [] : [projectDefinitionKey(definition)])),
-    );
-    // If the settings are broken, subfolders are not read. What they had keeps running, like a broken file's last version.
-    const isUnsure = files.some(({ path, error }) => basename(path) === settingsFile && error !== null);
-    const unread = isUnsure ? this.ignored.map(({ path }) => ({ path, definition: null })) : [];
-    const wanted = [...files, ...unread].flatMap(({ path, definition }) => {
-      const kept = definition ?? record.good[path];
-      return kept === undefined || (definition === null && defined.has(projectDefinitionKey(kept)))
-        ? []
-        : [{ path, definition: kept }];
-    });
-    const keys = new Set(wanted.map(({ definition }) => projectDefinitionKey(definition)));
-    const gone = [...record.gone, ...Object.values(record.good)].filter(
-      (definition) => !keys.has(projectDefinitionKey(definition)),
-    );
-    // Tasks need their templates, and their first alert needs its handlers.
-    const order = ({ name }: ProjectDefinition): number => ['template', 'handler', 'task'].indexOf(name.kind);
     const { plan } = this.lab;
-    const reached = runningMembers(this.lab).flatMap(({ name, api: port }) => {
+    const members = runningMembers(this.lab).flatMap(({ name, api: port }) => {
       const api = retryingClient(ownerUrl(plan, port));
       return api.ok ? [{ sync: this.syncOf(name), api: api.value }] : [];
     });
-    // The members of a cluster share their handlers, so they must not all create the same one at once.
-    const each = async (
-      definition: ProjectDefinition,
-      work: (member: (typeof reached)[number]) => Promise<void>,
-    ): Promise<void> => {
-      if (definition.name.kind === 'handler') for (const member of reached) await work(member);
-      else await Promise.all(reached.map(work));
-    };
-    for (const { path, definition } of wanted.toSorted((a, b) => order(a.definition) - order(b.definition)))
-      await each(definition, ({ sync, api }) => sync.define(api, definition, record.good[path]));
-    for (const definition of gone.toSorted((a, b) => order(b) - order(a)))
-      await each(definition, ({ sync, api }) => sync.remove(api, definition));
-    const good = wanted.map(({ path, definition }) => {
-      const isAccepted = reached.some(({ sync }) => sync.errorOf(definition) === null);
-      const earlier = record.good[path];
-      // A task that doesn't start is stored all the same, and must be removed with its file.
-      return [
-        path,
-        isAccepted || earlier === undefined || projectDefinitionKey(earlier) !== projectDefinitionKey(definition)
-          ? definition
-          : earlier,
-      ] as const;
-    });
-    await this.keep({
-      good: Object.fromEntries(good),
-      gone: gone.filter((one) => !plan.members.every(({ name }) => this.syncOf(name).lacks(one))),
-    });
+
+    const { good, gone } = await sendProject({ files: this.files, ignored: this.ignored }, this.record, members);
+    const isRemoved = (definition: ProjectDefinition): boolean =>
+      plan.members.every(({ name }) => this.syncOf(name).lacks(definition));
+    await this.saveRecord({ good, gone: gone.filter((definition) => !isRemoved(definition)) });
   }
 
   private syncOf(name: string): MemberSync {
@@ -296,6 +278,7 @@ export class LabProject {
       name,
       error: definition === null ? undefined : this.syncOf(name).errorOf(definition),
     }));
+
     const refused = errors.find(({ error }) => typeof error === 'string');
     const good = this.record.good[path];
     return {
@@ -307,21 +290,31 @@ export class LabProject {
     };
   }
 
-  private async keep(part: Partial<ProjectRecord>): Promise<void> {
+  private async saveRecord(part: Partial<ProjectRecord>): Promise<void> {
     const record = { ...this.record, ...part };
     if (!isDeepStrictEqual(record, this.record)) await saveProjectRecord(this.lab.plan.dir, record);
     this.record = record;
   }
 
-  private tell(): void {
+  private notifyListeners(): void {
     const { state } = this;
     for (const listener of this.listeners) listener(state);
   }
+}
 
-  private queued<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.queue.then(work);
-    // The caller gets the error. Later work must run all the same.
-    this.queue = done.catch(() => undefined);
-    return done;
+/** Sends all alerts to the inbox while an untrusted folder is open. A lab with copied tasks stays that way. */
+async function updateSandbox(running: RunningLab, isTrusted: boolean): Promise<Done> {
+  const { engine, isSandboxed, isSandboxLiftable } = running.context.plan;
+
+  if (isTrusted) {
+    if (isSandboxLiftable !== true) return ok(undefined);
+    return running.redirectAlerts({ isSandboxed: false, isSandboxLiftable: false });
   }
+
+  if (engine.kind === 'path')
+    return failure(
+      'refused',
+      "this lab runs another kapacitord, whose alerts can't be sent to the inbox; trust the folder to open it",
+    );
+  return isSandboxed ? ok(undefined) : running.redirectAlerts({ isSandboxed: true, isSandboxLiftable: true });
 }

@@ -7,8 +7,8 @@ import type { Samples } from '../data/samples.ts';
 
 type Task = Definitions['tasks'][number] | Samples['tasks'][number];
 
-/** A member formats a script, and adds a description to each var. */
-const essenceOf = ({ id, script, status, dbrps, vars = {} }: Task) => [
+/** The parts of a task that show whether it was edited. A member formats a script, and adds a description to each var. */
+const comparedParts = ({ id, script, status, dbrps, vars = {} }: Task) => [
   id,
   script.replace(/\s/g, ''),
   status,
@@ -18,28 +18,44 @@ const essenceOf = ({ id, script, status, dbrps, vars = {} }: Task) => [
 
 /** A sample stays if it was changed, if its ID is in `tested`, or if the user's own definitions use its topic. */
 export async function withoutUntouchedSamples<All extends Definitions>(
-  all: All,
+  definitions: All,
   samples: Samples,
   tested: readonly string[],
 ): Promise<All> {
-  const isOwnHandler = ({ topic, id, kind, match, options }: All['handlers'][number]): boolean =>
-    match !== '' || !samples.handlers.some((sample) => isDeepStrictEqual(sample, { topic, id, kind, options }));
   const [{ outlineOfTask }, { routesOf, topicRoutes, wiringOf }] = await Promise.all([loadCompiler(), loadRouting()]);
-  const [wiring, own] = [wiringOf(all.handlers as Parameters<typeof wiringOf>[0]), all.handlers.filter(isOwnHandler)];
-  const topicsOn = (routes: readonly Route[]): readonly string[] =>
-    routes.flatMap(({ via }) => via.map(({ topic }) => topic));
-  const kept = all.tasks
-    .map((task) => ({ task, topics: topicsOn(routesOf(outlineOfTask(task), wiring)) }))
-    .filter(
-      ({ task, topics }) =>
-        tested.includes(task.id) ||
-        own.some(({ topic }) => topics.includes(topic)) ||
-        !samples.tasks.some((sample) => isDeepStrictEqual(essenceOf(sample), essenceOf(task))),
-    );
-  const used = new Set([
-    ...kept.flatMap(({ topics }) => topics),
-    ...own.flatMap(({ topic }) => topicsOn(topicRoutes(topic, wiring))),
+  const wiring = wiringOf(definitions.handlers as Parameters<typeof wiringOf>[0]);
+  const topicsOfTask = (task: Definitions['tasks'][number]) => topicsOn(routesOf(outlineOfTask(task), wiring));
+
+  const userHandlers = definitions.handlers.filter((handler) => !isSampleHandler(handler, samples));
+  const userTopics = new Set(userHandlers.map(({ topic }) => topic));
+
+  const tasks = definitions.tasks.filter((task) => {
+    if (tested.includes(task.id) || !isSampleTask(task, samples)) return true;
+    return topicsOfTask(task).some((topic) => userTopics.has(topic));
+  });
+
+  const usedTopics = new Set([
+    ...tasks.flatMap(topicsOfTask),
+    ...userHandlers.flatMap(({ topic }) => topicsOn(topicRoutes(topic, wiring))),
   ]);
-  const handlers = all.handlers.filter((one) => own.includes(one) || used.has(one.topic));
-  return { ...all, tasks: kept.map(({ task }) => task), handlers };
+  const handlers = definitions.handlers.filter(
+    (handler) => userHandlers.includes(handler) || usedTopics.has(handler.topic),
+  );
+  return { ...definitions, tasks, handlers };
+}
+
+function isSampleTask(task: Task, samples: Samples): boolean {
+  return samples.tasks.some((sample) => isDeepStrictEqual(comparedParts(sample), comparedParts(task)));
+}
+
+function isSampleHandler(
+  { topic, id, kind, match, options }: Definitions['handlers'][number],
+  samples: Samples,
+): boolean {
+  return match === '' && samples.handlers.some((sample) => isDeepStrictEqual(sample, { topic, id, kind, options }));
+}
+
+/** The topics that alerts pass through on these routes. */
+function topicsOn(routes: readonly Route[]): readonly string[] {
+  return routes.flatMap(({ via }) => via.map(({ topic }) => topic));
 }

@@ -23,18 +23,21 @@ export function memberConfig(plan: Plan, member: PlannedMember): Result<string, 
   const config = labConfig(plan, member);
   for (const setting of plan.settings) {
     if (setting.member !== member.name && setting.member !== 'all') continue;
-    const problem = apply(config, setting);
+    const problem = setOption(config, setting);
     if (problem !== null) return err(`--set ${setting.member}.${setting.key}: ${problem}`);
   }
+
   // Apply this after the user's settings, so that no setting can make copied tasks send alerts to their real targets.
   if (plan.isSandboxed) {
-    apply(config, { member: member.name, key: 'alert.redirect-to', value: inboxUrl(plan) });
-    apply(config, { member: member.name, key: 'alert.redirect-only-outside', value: false });
+    setOption(config, { member: member.name, key: 'alert.redirect-to', value: inboxUrl(plan) });
+    setOption(config, { member: member.name, key: 'alert.redirect-only-outside', value: false });
   }
-  const text = signed(
+
+  const text = withChecksum(
     `# ${member.name} of the lab ${plan.name}. You may change this file. The lab only resets addresses and folders.`,
     toml.stringify(config),
   );
+
   if (plan.engine.kind === 'bundled') {
     const loaded = loadConfig({ file: text, dataDirWithoutFile: '', environment: {}, flags: {} });
     if (!loaded.ok) return err(`configuration of ${member.name}: ${loaded.error}`);
@@ -53,18 +56,21 @@ export function configToStartWith(
   before: Plan | null,
   file: string | null,
 ): Result<string, string> {
-  const made = memberConfig(plan, member);
-  if (!made.ok || file === null || !isChanged(file)) return made;
+  const generated = memberConfig(plan, member);
+  if (!generated.ok || file === null || !isEdited(file)) return generated;
+
   const old = before?.members.find(({ name }) => name === member.name);
-  const last = before === null || old === undefined ? made : memberConfig(before, old);
-  const planned = last.ok ? tomlChanges(last.value, made.value) : [];
+  const last = before === null || old === undefined ? generated : memberConfig(before, old);
+  const planned = last.ok ? tomlChanges(last.value, generated.value) : [];
   const text = planned.reduce(withTomlChange, file);
   if (plan.engine.kind === 'path') return ok(text);
+
   const explained = explainConfig(text, {});
   if (explained.problem !== null)
     return err(
       `configuration of ${member.name}: ${explained.problem.message}; correct it, or delete the file to get a new one`,
     );
+
   const needed = lockedValues(plan, member);
   const wrong = Object.keys(needed).filter((path) => explained.values[path]?.text !== needed[path]);
   return ok(wrong.reduce((fixed, path) => withTomlChange(fixed, { path, value: needed[path] ?? null }), text));
@@ -75,8 +81,8 @@ export function configToStartWith(
  * to its value as written in TOML.
  */
 export function lockedValues(plan: Plan, member: PlannedMember): Readonly<Record<string, string>> {
-  const made = memberConfig(plan, member);
-  const values: ExplainedValues = made.ok ? explainConfig(made.value, {}).values : {};
+  const generated = memberConfig(plan, member);
+  const values: ExplainedValues = generated.ok ? explainConfig(generated.value, {}).values : {};
   const paths = [...lockedPaths, ...(influxUrl(plan) === null ? [] : ['influxdb.0.urls'])];
   return Object.fromEntries(paths.flatMap((path) => (values[path] === undefined ? [] : [[path, values[path].text]])));
 }
@@ -101,11 +107,11 @@ const lockedPaths = [
 ];
 
 /** Adds a first line with a checksum of the body, so that the lab can detect external edits. */
-function signed(title: string, body: string): string {
+function withChecksum(title: string, body: string): string {
   return `${title} (${checksum(body)})\n\n${body}`;
 }
 
-function isChanged(file: string): boolean {
+function isEdited(file: string): boolean {
   // Earlier versions of the app rewrote the file at each start, and said so in its first line. Such a file is treated
   // as unedited.
   if (/^# .* This file is rewritten whenever the lab starts\.$/m.test(file)) return false;
@@ -157,6 +163,7 @@ function labConfig(plan: Plan, member: PlannedMember): Table {
 function influxConfig(plan: Plan): Table {
   const url = influxUrl(plan);
   if (url === null) return { enabled: false, default: true, name: 'default', urls: ['http://127.0.0.1:8086'] };
+
   return {
     enabled: true,
     default: true,
@@ -192,19 +199,29 @@ export function influxUrl(plan: Plan): string | null {
  * Sets one key. Returns an error message if the key's path is invalid, or null otherwise. A number in the path is an
  * index into a list of sections, and the next free one adds a section.
  */
-function apply(config: Table, setting: MemberSetting): string | null {
+function setOption(config: Table, setting: MemberSetting): string | null {
   const path = setting.key.split('.');
   const last = path.pop();
   if (last === undefined || last === '') return 'the key is missing';
+
   let table: Table = config;
-  let found: SettingValue | Table | (Table | string)[] | undefined = config;
+  let current: SettingValue | Table | (Table | string)[] | undefined = config;
+
   for (const [at, word] of path.entries()) {
-    if (Array.isArray(found)) found = Number(word) === found.length ? (found[found.length] = {}) : found[Number(word)];
-    else found = table[word] ??= /^\d+$/.test(path[at + 1] ?? '') ? [] : {};
-    if (Array.isArray(found)) continue;
-    if (!isTable(found)) return `${path.join('.')} is not a section`;
-    table = found;
+    if (Array.isArray(current)) {
+      if (Number(word) === current.length) current[current.length] = {};
+      current = current[Number(word)];
+    } else {
+      const isList = /^\d+$/.test(path[at + 1] ?? '');
+      table[word] ??= isList ? [] : {};
+      current = table[word];
+    }
+
+    if (Array.isArray(current)) continue;
+    if (!isTable(current)) return `${path.join('.')} is not a section`;
+    table = current;
   }
+
   table[last] = setting.value;
   return null;
 }

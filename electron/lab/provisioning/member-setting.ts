@@ -31,6 +31,7 @@ export function parseMemberSetting(text: string): Result<MemberSetting, string> 
   const [first = ''] = path.split('.');
   const isForAll = isSectionName(first) || Object.hasOwn(top, first);
   const key = isForAll ? path : path.slice(first.length + 1);
+
   if (first === '' || key === '') {
     return err(
       `--set ${text}: write KEY=VALUE or MEMBER.KEY=VALUE, as in logging.level=DEBUG or kapacitor-2.alert.redundancy=1`,
@@ -41,13 +42,15 @@ export function parseMemberSetting(text: string): Result<MemberSetting, string> 
 
 /** The reverse of `parseMemberSetting`. */
 export function settingText({ member, key, value }: MemberSetting): string {
-  const written = (one: SettingValue): string => (typeof one === 'string' ? `"${one}"` : String(one));
-  return `${member}.${key}=${Array.isArray(value) ? `[${value.map(written).join()}]` : written(value)}`;
+  const written = (item: SettingValue): string => (typeof item === 'string' ? `"${item}"` : String(item));
+  const text = Array.isArray(value) ? `[${value.map(written).join()}]` : written(value);
+  return `${member}.${key}=${text}`;
 }
 
 function settingValue(text: string): SettingValue {
   if (text === 'true' || text === 'false') return text === 'true';
   if (/^-?\d+(\.\d+)?$/.test(text)) return Number(text);
+
   if (/^\[.*\]$/s.test(text)) {
     const words = text
       .slice(1, -1)

@@ -15,22 +15,23 @@ export const stepIds = {
 
 /** A lab that starts from a profile gets the profile's tasks instead of the samples. */
 export function planSteps(plan: Plan, hasProfile: boolean): PlanStep[] {
-  const step = (id: string, title: string): PlanStep => ({ id, title, detail: '', state: 'waiting', ms: null });
-  const usesInflux = plan.data.kind === 'spawn' || plan.data.kind === 'url';
-  return [
-    step(stepIds.ports, 'Ports chosen'),
-    step(stepIds.inbox, 'Inbox for alerts'),
-    ...(usesInflux ? [step(stepIds.influx, plan.data.kind === 'spawn' ? 'influxd starts' : 'InfluxDB responds')] : []),
-    ...plan.members.map(({ name }) => step(stepIds.member(name), `${name} starts`)),
-    ...(plan.members.length > 1
-      ? [step(stepIds.join, plan.isUnjoined === true ? 'Members are left for you to join' : 'All members agree')]
-      : []),
-    ...(hasProfile ? [] : [step(stepIds.samples, 'Sample tasks and handler')]),
-    ...(plan.data.kind === 'none'
-      ? []
-      : [step(stepIds.data, plan.data.kind === 'url' ? 'Data from InfluxDB' : 'Sample data, six hosts')]),
-    ...(hasProfile ? [step(stepIds.profile, 'Tasks and faults from the profile')] : []),
-  ];
+  const steps: PlanStep[] = [];
+  const add = (id: string, title: string) => steps.push({ id, title, detail: '', state: 'waiting', ms: null });
+  const source = plan.data.kind;
+
+  add(stepIds.ports, 'Ports chosen');
+  add(stepIds.inbox, 'Inbox for alerts');
+  if (source === 'spawn') add(stepIds.influx, 'influxd starts');
+  if (source === 'url') add(stepIds.influx, 'InfluxDB responds');
+
+  for (const { name } of plan.members) add(stepIds.member(name), `${name} starts`);
+  if (plan.members.length > 1)
+    add(stepIds.join, plan.isUnjoined === true ? 'Members are left for you to join' : 'All members agree');
+
+  if (!hasProfile) add(stepIds.samples, 'Sample tasks and handler');
+  if (source !== 'none') add(stepIds.data, source === 'url' ? 'Data from InfluxDB' : 'Sample data, six hosts');
+  if (hasProfile) add(stepIds.profile, 'Tasks and faults from the profile');
+  return steps;
 }
 
 /** Summarizes the plan's ports, for example `9 free, 19090 to 19098`. */

@@ -119,7 +119,7 @@ export interface PlanOptions {
 export type TakenPorts = ReadonlyMap<number, string>;
 
 /** Where new ports are chosen. `avoided` are those of other saved labs, which are free while those labs are stopped. */
-interface PortRoom {
+interface PortPreferences {
   readonly offset?: number;
   readonly avoided?: readonly number[];
 }
@@ -138,7 +138,7 @@ export function makePlan(
   saved: Plan | null,
   taken: TakenPorts,
   secret: string,
-  room: PortRoom = {},
+  preferences: PortPreferences = {},
 ): Result<Plan, string> {
   const count = options.members ?? saved?.members.length ?? 3;
   if (saved !== null && count < saved.members.length) {
@@ -148,13 +148,16 @@ export function makePlan(
     );
   }
   if (count < 1 || count > 20) return err(`a lab has 1 to 20 members, not ${count}`);
-  const ports = portAllocator(saved, taken, room);
+
+  const ports = new PortAllocator(saved, taken, preferences);
   const members = (saved?.members ?? []).map((member) => ({ ...member, ...ports.forMember(member) }));
   while (members.length < count) members.push({ name: nextName(members), ...ports.forMember(null) });
+
   const data = options.data ?? saved?.data ?? { kind: 'generator' };
   const engine = options.engine ?? saved?.engine ?? { kind: 'bundled' };
   const isSandboxed = options.isSandboxed === true || saved?.isSandboxed === true;
   if (isSandboxed && engine.kind === 'path') return err(foreignEngineSends(options.dir));
+
   const redirectsOutsideAlerts =
     engine.kind === 'bundled' && (saved?.redirectsOutsideAlerts ?? options.redirectsOutsideAlerts ?? true);
   const plan: Plan = {
@@ -183,6 +186,7 @@ export function makePlan(
     secret: saved === null || saved.secret === '' ? secret : saved.secret,
     portNotes: ports.notes,
   };
+
   const formerInboxPort = saved?.formerInboxPort ?? saved?.inboxPort ?? noPort;
   return ok([noPort, plan.inboxPort].includes(formerInboxPort) ? plan : { ...plan, formerInboxPort });
 }
@@ -205,12 +209,16 @@ export const foreignEngineCatchesNothing =
 export function addMember(
   plan: Plan,
   taken: TakenPorts,
-  room: PortRoom = {},
+  preferences: PortPreferences = {},
 ): Result<{ plan: Plan; member: PlannedMember }, string> {
   if (plan.members.length >= 20) return err('a lab has at most 20 members');
-  const ports = portAllocator(plan, taken, room);
+  const ports = new PortAllocator(plan, taken, preferences);
   const member = { name: nextName(plan.members), ...ports.forMember(null) };
   return ok({ plan: { ...plan, members: [...plan.members, member] }, member });
+}
+
+export function findMember({ members }: Pick<Plan, 'members'>, name: string): PlannedMember | undefined {
+  return members.find((member) => member.name === name);
 }
 
 export function removeMember(plan: Plan, name: string): Plan {
@@ -244,42 +252,55 @@ interface MemberPorts {
   api: number;
 }
 
-function portAllocator(saved: Plan | null, taken: TakenPorts, { offset = 0, avoided = [] }: PortRoom) {
-  const notes: Plan['portNotes'] = [];
-  const used = new Set([...avoided, ...(saved === null ? [] : portsOf(saved).map(({ port }) => port))]);
-  /**
-   * Returns the first free port, starting at `first` plus the offset. Adds a note for each port that was skipped
-   * because another program uses it.
-   */
-  const choose = (first: number): number => {
-    const inTheWay: number[] = [];
-    let candidate = first + offset;
-    while (used.has(candidate) || taken.has(candidate)) {
-      if (!used.has(candidate)) inTheWay.push(candidate);
+/** Hands out the ports of one plan, and notes each one that another program has taken. */
+class PortAllocator {
+  readonly notes: Plan['portNotes'] = [];
+  readonly #taken: TakenPorts;
+  readonly #offset: number;
+  /** The ports of this lab and of the other saved labs. */
+  readonly #used: Set<number>;
+
+  constructor(saved: Plan | null, taken: TakenPorts, { offset = 0, avoided = [] }: PortPreferences) {
+    const savedPorts = saved === null ? [] : portsOf(saved).map(({ port }) => port);
+    this.#taken = taken;
+    this.#offset = offset;
+    this.#used = new Set([...avoided, ...savedPorts]);
+  }
+
+  forMember(old: MemberPorts | null): MemberPorts {
+    return {
+      gossip: this.keep(old?.gossip, firstMemberPort),
+      rpc: this.keep(old?.rpc, firstMemberPort),
+      api: this.keep(old?.api, firstMemberPort),
+    };
+  }
+
+  /** Returns the saved port if it is still free, or else the first free one from `first` on. */
+  keep(saved: number | undefined, first: number): number {
+    if (saved === undefined || saved === noPort) return this.#choose(first);
+    if (!this.#taken.has(saved)) return saved;
+
+    const instead = this.#choose(first);
+    this.#note(saved, instead);
+    return instead;
+  }
+
+  #choose(first: number): number {
+    const skipped: number[] = [];
+    let candidate = first + this.#offset;
+
+    while (this.#used.has(candidate) || this.#taken.has(candidate)) {
+      if (!this.#used.has(candidate)) skipped.push(candidate);
       candidate++;
     }
-    used.add(candidate);
-    for (const number of inTheWay) note(number, candidate);
+
+    this.#used.add(candidate);
+    for (const number of skipped) this.#note(number, candidate);
     return candidate;
-  };
-  const note = (number: number, instead: number): void => {
-    if (!notes.some((known) => known.port === number))
-      notes.push({ port: number, holder: taken.get(number) ?? 'unknown process', instead });
-  };
-  const keep = (number: number | undefined, first: number): number => {
-    if (number === undefined || number === noPort) return choose(first);
-    if (!taken.has(number)) return number;
-    const instead = choose(first);
-    note(number, instead);
-    return instead;
-  };
-  return {
-    notes,
-    keep,
-    forMember: (old: MemberPorts | null): MemberPorts => ({
-      gossip: keep(old?.gossip, firstMemberPort),
-      rpc: keep(old?.rpc, firstMemberPort),
-      api: keep(old?.api, firstMemberPort),
-    }),
-  };
+  }
+
+  #note(number: number, instead: number): void {
+    if (this.notes.some((note) => note.port === number)) return;
+    this.notes.push({ port: number, holder: this.#taken.get(number) ?? 'unknown process', instead });
+  }
 }

@@ -9,12 +9,14 @@ const unknownHolder = 'unknown process';
 
 /** Describes the process that is using the port, for example `kafka (pid 2114)` or `unknown process`. */
 export async function portHolder(port: number, udp: boolean): Promise<string> {
-  const found = await (process.platform === 'linux'
-    ? fromProc(port, udp)
-    : process.platform === 'win32'
-      ? fromNetstat(port, udp)
-      : fromLsof(port, udp));
-  return found === null ? unknownHolder : `${found.name} (pid ${found.pid})`;
+  const holder = await findHolder(port, udp);
+  return holder === null ? unknownHolder : `${holder.name} (pid ${holder.pid})`;
+}
+
+function findHolder(port: number, udp: boolean): Promise<Holder | null> {
+  if (process.platform === 'linux') return fromProc(port, udp);
+  if (process.platform === 'win32') return fromNetstat(port, udp);
+  return fromLsof(port, udp);
 }
 
 interface Holder {
@@ -25,11 +27,14 @@ interface Holder {
 async function fromProc(port: number, udp: boolean): Promise<Holder | null> {
   const tables = udp ? ['tcp', 'tcp6', 'udp', 'udp6'] : ['tcp', 'tcp6'];
   const inodes = new Set<string>();
+
   for (const table of tables) {
     const text = await readFile(`/proc/net/${table}`, 'utf8').catch(() => '');
     for (const inode of socketInodes(text, port, table.startsWith('tcp'))) inodes.add(`socket:[${inode}]`);
   }
+
   if (inodes.size === 0) return null;
+
   for (const pid of await readdir('/proc')) {
     if (/^\d+$/.test(pid) && (await holdsOne(pid, inodes))) return { name: await processName(pid), pid: Number(pid) };
   }

@@ -5,7 +5,7 @@ import { createSocket } from 'node:dgram';
 import { type Result } from '../../../member/base/result.ts';
 import { labFiles } from '../storage/lab-files.ts';
 import { addMember, makePlan, portsOf, withoutPorts, type Plan, type PlannedMember, type PlanOptions } from './plan.ts';
-import { reservedPorts, savedPorts } from './port-book.ts';
+import { reservedPorts, savedPorts } from './port-registry.ts';
 import { netstat, netstatPid, portHolder } from './port-holder.ts';
 import { portOffset } from './port-offset.ts';
 import { freshSecret } from '../access/secret.ts';
@@ -17,6 +17,7 @@ export async function isPortFree(port: number, udp: boolean, system = thisSystem
   // Other systems let us bind 127.0.0.1 beside a program that listens on all addresses, and we would take its traffic.
   // Binding all addresses would find it, but the firewall would then ask the user for permission.
   if (await answers(port)) return false;
+
   // Only Windows allows the same for UDP.
   return !udp || system.platform !== 'win32' || netstatPid(await system.sockets(), port, true) === undefined;
 }
@@ -36,8 +37,10 @@ function answers(port: number): Promise<boolean> {
       socket.destroy();
       resolve(hasAnswered);
     };
+
     const socket = connect({ port, host: '127.0.0.1', timeout: answerLimitMs }, () => end(true));
     socket.once('error', () => end(false));
+
     // If this process was busy, the timer comes before the news of a connection that has long been accepted.
     socket.once('timeout', () => setImmediate(() => end(false)));
   });
@@ -69,7 +72,8 @@ export async function planOnFreePorts(options: PlanOptions, earlier: Plan | null
   const givesWay = earlier !== null && avoided.includes(earlier.inboxPort) && !existsSync(labFiles.plan(options.dir));
   const saved = givesWay ? { ...withoutPorts(earlier), formerInboxPort: undefined } : earlier;
   const secret = freshSecret();
-  return settle(
+
+  return planUntilFree(
     options.dir,
     saved === null ? [] : portsOf(saved),
     (taken) => makePlan(options, saved, taken, secret, { offset: portOffset(), avoided }),
@@ -83,7 +87,7 @@ export async function planOnFreePorts(options: PlanOptions, earlier: Plan | null
  */
 export async function memberOnFreePorts(plan: Plan): Promise<Result<{ plan: Plan; member: PlannedMember }, string>> {
   const avoided = await savedPorts(plan.dir);
-  return settle(
+  return planUntilFree(
     plan.dir,
     [],
     (taken) => addMember(plan, taken, { offset: portOffset(), avoided }),
@@ -91,32 +95,34 @@ export async function memberOnFreePorts(plan: Plan): Promise<Result<{ plan: Plan
   );
 }
 
-type Wanted = readonly { readonly port: number; readonly udp: boolean }[];
+type Ports = readonly { readonly port: number; readonly udp: boolean }[];
 
 /** Creates a plan and checks its ports, retrying until all of them are free. */
-async function settle<T>(
+async function planUntilFree<T>(
   dir: string,
-  first: Wanted,
+  first: Ports,
   plan: (taken: ReadonlyMap<number, string>) => Result<T, string>,
-  wanted: (plan: T) => Wanted,
+  wanted: (plan: T) => Ports,
 ): Promise<Result<T, string>> {
   const taken = new Map(reservedPorts(dir));
-  const known = new Set(taken.keys());
+  const checked = new Set(taken.keys());
   const system = thisSystem();
-  const look = async (ports: Wanted): Promise<boolean> => {
+
+  const areFree = async (ports: Ports): Promise<boolean> => {
     let isAllFree = true;
     for (const { port, udp } of ports) {
-      if (known.has(port)) continue;
-      known.add(port);
+      if (checked.has(port)) continue;
+      checked.add(port);
       if (await isPortFree(port, udp, system)) continue;
       isAllFree = false;
       taken.set(port, await portHolder(port, udp));
     }
     return isAllFree;
   };
-  await look(first);
+
+  await areFree(first);
   for (;;) {
     const made = plan(taken);
-    if (!made.ok || (await look(wanted(made.value)))) return made;
+    if (!made.ok || (await areFree(wanted(made.value)))) return made;
   }
 }

@@ -11,13 +11,13 @@ import { findPrograms } from '../../system/programs.ts';
 import { endpointOf } from '../lab-context.ts';
 import { Lab } from '../lab.ts';
 import { portsOf } from './plan.ts';
-import { soundPlan } from './sound-plan.ts';
+import { makeValidPlan } from './valid-plan.ts';
 
 test("other labs leave a stopped lab's ports alone, and its handlers follow an inbox that has to move", async () => {
   const home = mkdtempSync(join(tmpdir(), 'kl-ports-'));
   vi.stubEnv('KAPACITOR_LAB_HOME', home);
   const named = (name) => ({ name, dir: join(home, name), members: 1, data: { kind: 'none' } });
-  const { value: unsaved } = await soundPlan(named('other'), null);
+  const { value: unsaved } = await makeValidPlan(named('other'), null);
   const { value: lab } = await Lab.open({
     options: named('mine'),
     programs: findPrograms(import.meta.filename),
@@ -36,7 +36,7 @@ test("other labs leave a stopped lab's ports alone, and its handlers follow an i
   await lab.stop();
 
   for (const earlier of [null, unsaved]) {
-    const { value: other } = await soundPlan(named('other'), earlier);
+    const { value: other } = await makeValidPlan(named('other'), earlier);
     expect(new Set([...portsOf(plan), ...portsOf(other)].map(({ port }) => port)).size).toBe(8);
   }
 

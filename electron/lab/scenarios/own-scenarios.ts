@@ -22,17 +22,15 @@ function fileOf(dir: string, name: string): string {
 export function readOwnScenarios(dir: string): ReadonlyMap<string, Result<string, string>> {
   const folder = folderOf(dir);
   const files = fs.statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true ? fs.readdirSync(folder) : [];
-  return new Map(
-    files
-      .filter((file) => file.endsWith('.yml'))
-      .toSorted()
-      .map((file) => [
-        file
-          .slice(0, -4)
-          .replaceAll(/%([0-9a-f]{2})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16))),
-        readText(join(folder, file)),
-      ]),
-  );
+  const scenarioFiles = files.filter((file) => file.endsWith('.yml')).toSorted();
+
+  return new Map(scenarioFiles.map((file) => [nameOfFile(file), readText(join(folder, file))]));
+}
+
+/** The reverse of `fileOf`. */
+function nameOfFile(file: string): string {
+  const escaped = file.slice(0, -'.yml'.length);
+  return escaped.replaceAll(/%([0-9a-f]{2})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)));
 }
 
 function readText(file: string): Result<string, string> {
@@ -44,7 +42,7 @@ function readText(file: string): Result<string, string> {
 }
 
 /** A null `text` deletes the copy. */
-export async function keepOwnScenario(dir: string, name: string, text: string | null): Promise<Result<void, string>> {
+export async function saveOwnScenario(dir: string, name: string, text: string | null): Promise<Result<void, string>> {
   try {
     await mkdir(folderOf(dir), { recursive: true, mode: 0o700 });
     await (text === null ? rm(fileOf(dir, name), { force: true }) : writeWhole(fileOf(dir, name), text));

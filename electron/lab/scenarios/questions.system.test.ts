@@ -11,7 +11,7 @@ import { findPrograms } from '../../system/programs.ts';
 import { retryingClient } from '../../watch/api-transport.ts';
 import { ownerUrl } from '../lab-context.ts';
 import { Lab } from '../lab.ts';
-import { ScenarioDeeds } from './scenario-deeds.ts';
+import { ScenarioActions } from './scenario-actions.ts';
 import { namesOf } from './scenario-names.ts';
 import { bundledScenarios } from './bundled-scenarios.ts';
 import { ScenarioPlayer } from './scenario-player.ts';
@@ -65,7 +65,7 @@ test.for([2_000, 10_000])(
     const told = [`CRITICAL ${first}`, `OK ${first}`, `CRITICAL ${second}`, `OK ${first}`];
 
     const player = new ScenarioPlayer(lab, await bundledScenarios(programs.resources));
-    player.start(player.find('failover').value);
+    player.start(player.library.find('failover').value);
     for (const [step, count] of [0, 2, 3, 3, 4].entries()) {
       const story = `step ${step + 1} after ${JSON.stringify(drawn.slice(0, step))}`;
       await until(({ scenario }) => /fulfilled|failed/.test(scenario.steps[step].state));
@@ -75,9 +75,9 @@ test.for([2_000, 10_000])(
       expect(inbox.map(({ level, member }) => `${level} ${nameOf(members, member)}`)).toEqual(told.slice(0, count));
       if (step === 4) break;
       if (step === 2) await untilSendIsStored(lab, second, inbox[2].at);
-      const [trainer, askedAt] = [new ScenarioDeeds(lab), Date.now()];
-      for (const deed of [drawn[step], { incident: { host: 'web-01', kind: 'hot' } }])
-        expect((await trainer.perform(deed)).ok).toBe(true);
+      const [trainer, askedAt] = [new ScenarioActions(lab), Date.now()];
+      for (const action of [drawn[step], { incident: { host: 'web-01', kind: 'hot' } }])
+        expect((await trainer.perform(action)).ok).toBe(true);
       await until((state) =>
         state.alerts.some(
           (one) => one.event === 'cpu_high:web-01' && one.level === 'CRITICAL' && publishedAt(one) > askedAt,

@@ -1,4 +1,7 @@
-/** Checks whether the lab's state meets a scenario's condition, and if not, explains why. Has no side effects. */
+/**
+ * Checks whether the lab's state meets a scenario's condition. Each function returns null if its condition is met, or
+ * else the reason why not. Has no side effects.
+ */
 import { preciseText } from '../../../member/base/duration.ts';
 import { accountOf, eventAccounts, isCorrection, obstacleOf, type AlertAccount } from '../../contract/alert-account.ts';
 import type { AlertRecord, HostState, LabMember } from '../../contract/state.ts';
@@ -24,21 +27,23 @@ export interface World {
 export function unmet(condition: Condition, world: World): string | null {
   const { state, names } = world;
   const named = (text: string): string => fillNames(text, names);
+
   switch (condition.is) {
     case 'members-agree':
-      return disagreement(state) ?? changingOwners(state.members);
+      return whyNotAgreed(state) ?? changingOwners(state.members);
     case 'process': {
       const name = named(condition.member);
       const process = state.members.find((member) => member.name === name)?.process;
       return process === condition.state ? null : `${name} is ${process ?? 'not a member of this lab'}`;
     }
     case 'seen':
-      return seenOtherwise(named(condition.member), condition.as, state);
+      return whyNotSeenAs(named(condition.member), condition.as, state);
     case 'split-off':
-      return lossOf(named(condition.member), state);
+      return whyNotSplitOff(named(condition.member), state);
     case 'apart': {
-      const [a, b] = [named(condition.members[0]), named(condition.members[1])];
-      return viewOtherwise(a, b, state) ?? viewOtherwise(b, a, state);
+      const a = named(condition.members[0]);
+      const b = named(condition.members[1]);
+      return whyNotDeclaredDead(a, b, state) ?? whyNotDeclaredDead(b, a, state);
     }
     case 'owners': {
       if (condition.count === undefined)
@@ -54,7 +59,7 @@ export function unmet(condition: Condition, world: World): string | null {
     case 'settled':
       return withStoppage(alertUnmet(condition, world), condition, state);
     case 'calm':
-      return unrest(world);
+      return whyNotCalm(world);
     case 'quiet': {
       const last = Math.max(world.mark, ...state.alerts.flatMap(({ deliveries }) => deliveries.map(({ at }) => at)));
       return world.now - last >= condition.for ? null : `the last delivery was ${preciseText(world.now - last)} ago`;
@@ -71,13 +76,17 @@ function withStoppage(reason: string | null, { event }: AlertCondition, state: H
 }
 
 function alertUnmet(condition: AlertCondition, world: World): string | null {
-  if (condition.is === 'level') return otherLevel(condition, world.state);
+  if (condition.is === 'level') return whyNotAtLevel(condition, world.state);
+
   const account = newestAccount(condition, world);
   if (account === undefined) return `no alert ${condition.event} ${condition.level} so far`;
+
   const { twins, fate } = account;
   if (condition.is === 'held') return fate === 'held' ? null : 'nothing has held the alert back';
+
   const obstacle = obstacleOf(world.state, account);
   if (fate === 'held' && (condition.is !== 'delivered' || condition.by.length > 0)) return obstacle;
+
   switch (condition.is) {
     case 'published':
       return null;
@@ -87,23 +96,25 @@ function alertUnmet(condition: AlertCondition, world: World): string | null {
       return done.includes(condition.did) ? null : `${name} did ${done.join(', ') || 'nothing'}`;
     }
     case 'delivered':
-      return otherwiseDelivered(condition, twins, world, obstacle);
+      return whyNotDelivered(condition, twins, world, obstacle);
     case 'settled': {
       const sent = twins.filter(({ outcome }) => outcome !== 'unchanged' || fate === 'unneeded');
-      return sent.map((record) => unsettled(record, world.state.members)).find((reason) => reason !== null) ?? null;
+      return sent.map((record) => whyNotSettled(record, world.state.members)).find((reason) => reason !== null) ?? null;
     }
   }
 }
 
-function otherLevel(condition: Extract<Condition, { is: 'level' }>, state: HostState): string | null {
+function whyNotAtLevel(condition: Extract<Condition, { is: 'level' }>, state: HostState): string | null {
   const { alerts, members } = state;
   const ofEvent = alerts.filter(({ event }) => event === condition.event);
   const [newest] = ofEvent;
   if (newest === undefined) return condition.level === 'OK' ? null : `there was no alert ${condition.event}`;
   if (newest.level !== condition.level) return `${condition.event} is ${newest.level}`;
+
   const account = accountOf(state, newest);
   if (account.fate === 'waiting' && !newest.inline) return obstacleOf(state, account);
   if (condition.by === undefined) return null;
+
   for (const { name } of members.filter(({ process }) => process === 'running')) {
     const last = ofEvent.find(({ deliveries }) => deliveries.some(({ member }) => member === name));
     if (last !== undefined && last.level !== condition.level) return `${condition.event} is ${last.level} on ${name}`;
@@ -111,36 +122,40 @@ function otherLevel(condition: Extract<Condition, { is: 'level' }>, state: HostS
   return null;
 }
 
-function disagreement({ members }: HostState): string | null {
+function whyNotAgreed({ members }: HostState): string | null {
   const away = members.filter(({ process }) => process !== 'running');
   if (away.length > 0) return away.map(({ name, process }) => `${name} is ${process}`).join(', ');
+
   for (const { name, views } of members) {
     const alive = views.filter(({ status }) => status === 'alive').map(({ member }) => member);
     const other = members.find((member) => !alive.includes(member.name));
     if (other !== undefined) return `${name} does not list ${other.name} as alive`;
-    const stranger = alive.find((listed) => !members.some((member) => member.name === listed));
-    if (stranger !== undefined) return `${name} still lists ${stranger}`;
+    const removed = alive.find((listed) => !members.some((member) => member.name === listed));
+    if (removed !== undefined) return `${name} still lists ${removed}`;
   }
   return null;
 }
 
 /** A member that was away may never publish an event, or hear of its delivery, so that is awaited only this long. */
-const newsMs = 3_000;
+const spreadLimitMs = 3_000;
 
-function unrest({ state, topic, now }: World): string | null {
+function whyNotCalm({ state, topic, now }: World): string | null {
   const running = state.members.filter(({ process }) => process === 'running');
-  const unseen = running.map(({ name }) => seenOtherwise(name, 'alive', state));
+  const unseen = running.map(({ name }) => whyNotSeenAs(name, 'alive', state));
   const unsent = eventAccounts(state)
     .filter(({ alert }) => alert.topic === topic)
     .map((account) => {
       const { alert, fate, sentAt } = account;
       if (fate === 'waiting') return `${alert.event} waits, because ${obstacleOf(state, account)}`;
-      if (sentAt === null || now - sentAt >= newsMs) return null;
+      if (sentAt === null || now - sentAt >= spreadLimitMs) return null;
+
       // A member that has just started may compute an OK later. If the sender has crashed by then, it is sent again (rule D31).
       const behind = running.find(
         ({ name }) => !alert.steps.some(({ member, did }) => member === name && did === 'published'),
       );
-      return behind === undefined ? unsettled(alert, running) : `${behind.name} has not published ${alert.event} yet`;
+      return behind === undefined
+        ? whyNotSettled(alert, running)
+        : `${behind.name} has not published ${alert.event} yet`;
     });
   return [...unseen, ...unsent].find((reason) => reason !== null) ?? null;
 }
@@ -149,13 +164,13 @@ function viewOf(observer: LabMember, name: string): string {
   return observer.views.find(({ member }) => member === name)?.status ?? 'not listed';
 }
 
-function viewOtherwise(observer: string, name: string, { members }: HostState): string | null {
+function whyNotDeclaredDead(observer: string, name: string, { members }: HostState): string | null {
   const member = members.find((one) => one.name === observer);
   const status = member === undefined ? 'not listed' : viewOf(member, name);
   return status === 'dead' ? null : `${observer} says ${name} is ${status}`;
 }
 
-function seenOtherwise(name: string, as: string, { members }: HostState): string | null {
+function whyNotSeenAs(name: string, as: string, { members }: HostState): string | null {
   for (const observer of members) {
     if (observer.name === name || observer.process !== 'running') continue;
     const status = viewOf(observer, name);
@@ -168,14 +183,15 @@ function seenOtherwise(name: string, as: string, { members }: HostState): string
  * Returns null if the named member is isolated: it considers all other running members dead, and they all consider it
  * dead. Otherwise describes which members still see each other.
  */
-export function lossOf(name: string, state: HostState): string | null {
+export function whyNotSplitOff(name: string, state: HostState): string | null {
   const self = state.members.find((member) => member.name === name);
   if (self === undefined) return `there is no ${name}`;
+
   const other = state.members.find(
     (member) => member !== self && member.process === 'running' && viewOf(self, member.name) !== 'dead',
   );
   if (other !== undefined) return `${name} says ${other.name} is ${viewOf(self, other.name)}`;
-  return seenOtherwise(name, 'dead', state);
+  return whyNotSeenAs(name, 'dead', state);
 }
 
 /** The account of the newest such alert since the last incident. One that no receiver needed is the last choice. */
@@ -187,12 +203,13 @@ export function newestAccount(
     alert.event === event &&
     alert.level === level &&
     [...alert.steps, ...alert.deliveries].every(({ at }) => at >= mark);
+
   const needed = eventAccounts(state).find(({ alert }) => isMeant(alert) && !isCorrection(alert));
   const other = state.alerts.find(isMeant);
   return needed ?? (other === undefined ? undefined : accountOf(state, other));
 }
 
-function otherwiseDelivered(
+function whyNotDelivered(
   { by, notBefore, notAfter }: Extract<Condition, { is: 'delivered' }>,
   records: readonly AlertRecord[],
   { state, names, sleptMs = 0 }: World,
@@ -201,18 +218,22 @@ function otherwiseDelivered(
   const running = state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
   const wanted = typeof by === 'string' ? running : by.map((name) => fillNames(name, names));
   const counted = records.flatMap(({ deliveries }) => deliveries);
+
   // A topic may have several handlers, each posting to its own URL path. Each must deliver the expected number of
   // times.
-  const seenBy = [...new Set(counted.map(({ path }) => path))].map((path) =>
-    counted.filter((each) => each.path === path).map(({ member }) => member ?? 'an unnamed member'),
+  const sendersByPath = [...new Set(counted.map(({ path }) => path))].map((path) =>
+    counted.filter((delivery) => delivery.path === path).map(({ member }) => member ?? 'an unnamed member'),
   );
   const isWanted = (members: readonly string[]): boolean =>
     by === 'one' ? members.length === 1 : JSON.stringify(members.toSorted()) === JSON.stringify(wanted.toSorted());
-  const seen = seenBy.find((members) => !isWanted(members)) ?? seenBy[0] ?? [];
-  if (!isWanted(seen)) {
-    if (seen.length === 0) return obstacle || 'the inbox has not got it';
-    return `it was delivered ${seen.length === 1 ? 'once' : `${seen.length} times`}, by ${seen.join(' and ')}`;
+  const senders = sendersByPath.find((members) => !isWanted(members)) ?? sendersByPath[0] ?? [];
+
+  if (!isWanted(senders)) {
+    if (senders.length === 0) return obstacle || 'the inbox has not got it';
+    const times = senders.length === 1 ? 'once' : `${senders.length} times`;
+    return `it was delivered ${times}, by ${senders.join(' and ')}`;
   }
+
   const latencyMs = records.find(({ deliveries }) => deliveries.length > 0)?.latencyMs ?? null;
   if (latencyMs === null) return null;
   if (notBefore !== undefined && latencyMs < notBefore) return `it came after only ${preciseText(latencyMs)}`;
@@ -220,7 +241,7 @@ function otherwiseDelivered(
   return null;
 }
 
-function unsettled({ owners, steps }: AlertRecord, members: readonly LabMember[]): string | null {
+function whyNotSettled({ owners, steps }: AlertRecord, members: readonly LabMember[]): string | null {
   const knows = (name: string): boolean =>
     steps.some(({ member, did }) => member === name && (did === 'handled' || did === 'told'));
   const waiting = owners.find(

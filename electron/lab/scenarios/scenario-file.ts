@@ -167,8 +167,10 @@ const item = z.unknown().transform((value, context): ScenarioItem => {
     context.addIssue(`${JSON.stringify(word)} is not one of ${Object.keys(items).join(', ')}`);
     return z.NEVER;
   }
+
   const parsed = items[word].safeParse(value, plainIssues);
   if (parsed.success) return parsed.data;
+
   for (const { message, path } of parsed.error.issues) context.addIssue({ code: 'custom', message, path: [...path] });
   return z.NEVER;
 });
@@ -221,27 +223,35 @@ export function parseScenario(
     const line = lineAt(source, offset);
     return err({ line, message: `line ${line}: ${problem}` });
   };
+
   const value = parseYamlWith(parse, source);
   if (!value.ok) return err({ line: parseDocument(source).errors[0]?.linePos?.[0].line ?? null, message: value.error });
+
   const newer = newerFile('scenario', value.value);
   if (newer !== undefined) return err({ line: null, message: newer });
-  const stranger = unknownPlaceholder.exec(source);
-  if (stranger !== null)
-    return at(stranger.index, `${stranger[0]} is not one of ${placeholders.map((word) => `{${word}}`).join(', ')}`);
+
+  const placeholder = unknownPlaceholder.exec(source);
+  if (placeholder !== null) {
+    const allowed = placeholders.map((word) => `{${word}}`).join(', ');
+    return at(placeholder.index, `${placeholder[0]} is not one of ${allowed}`);
+  }
+
   const parsed = scenarioFile.safeParse(value.value, plainIssues);
   if (parsed.success) {
     const message = seriesProblem(parsed.data, source);
     return message === null ? ok(parsed.data) : err({ line: null, message });
   }
+
   const [issue = { path: [], message: 'is not a scenario' }] = parsed.error.issues;
   return at(offsetOf(parseDocument(source), issue.path), issueText(issue));
 }
 
 function seriesProblem({ steps }: z.infer<typeof scenarioFile>, source: string): string | null {
-  for (const one of steps.flatMap((step) => step.do)) {
-    if (!('series' in one) || one.series.text === undefined) continue;
-    const read = readSeries(one.series.text);
-    if (!read.ok) return problemInFile(read.error, one.series.text, source);
+  for (const action of steps.flatMap((step) => step.do)) {
+    if (!('series' in action) || action.series.text === undefined) continue;
+
+    const read = readSeries(action.series.text);
+    if (!read.ok) return problemInFile(read.error, action.series.text, source);
   }
   return null;
 }

@@ -5,7 +5,8 @@ import { aStep, anAlert } from '../../contract/testing/states.ts';
 import { hostState, labMemberState } from '../../testing/states.ts';
 import { readScenario, type Scenario } from './scenario-file.ts';
 import { unmet } from './scenario-condition.ts';
-import { undoChanges, wayBack } from './scenario-restore.ts';
+import { undoChanges, rebuildScene } from './scenario-restore.ts';
+import { scenarioRun } from './scenario-run.ts';
 import { isTouched, sceneOf } from './scenario-scene.ts';
 import { namesOf, takeoverText } from './scenario-names.ts';
 import {
@@ -14,7 +15,6 @@ import {
   playScenario,
   refusal,
   scenarioEnd,
-  scenarioRun,
   type Played,
   type ScenarioInput,
 } from './scenario-machine.ts';
@@ -540,7 +540,7 @@ test('a step that is repeated gives the members their wrong clock and missing da
   const changes = { tasks: {}, silences: [], series: [] };
   const [before, now] = [sceneOf(hostState({ faults }), changes), sceneOf(hostState(), changes)];
   expect(isTouched(before, now)).toBe(true);
-  expect(wayBack(before, now).slice(-2)).toEqual([{ clock: { member: 'a', behind: 5_000 } }, { 'no-data': 'b' }]);
+  expect(rebuildScene(before, now).slice(-2)).toEqual([{ clock: { member: 'a', behind: 5_000 } }, { 'no-data': 'b' }]);
 });
 
 test('a step that waits for an alert names paused data or the disabled task as the cause', () => {

@@ -7,16 +7,15 @@
  * is repeated, the machine first restores that state.
  */
 import { preciseText } from '../../../member/base/duration.ts';
-import { isSilent } from '../../contract/sample-data.ts';
-import type { HostState, ScenarioResult, ScenarioRun } from '../../contract/state.ts';
+import type { HostState, ScenarioResult } from '../../contract/state.ts';
 import { newestAccount, unmet } from './scenario-condition.ts';
 import type { Scenario, ScenarioAction, ScenarioItem } from './scenario-file.ts';
 import { fillNames, namesOf, takeoverText, type Names } from './scenario-names.ts';
-import { undoChanges, wayBack, type RestoringDeed } from './scenario-restore.ts';
+import { undoChanges, rebuildScene, type RestoringAction } from './scenario-restore.ts';
 import { differ, isTouched, sceneOf, withAsked, type Changes, type Scene } from './scenario-scene.ts';
 
-export type Deed = ScenarioAction | RestoringDeed;
-type Item = ScenarioItem | RestoringDeed;
+export type LabAction = ScenarioAction | RestoringAction;
+type Item = ScenarioItem | RestoringAction;
 
 export interface ScenarioMachine {
   readonly scenario: Scenario;
@@ -28,10 +27,12 @@ export interface ScenarioMachine {
   readonly items: readonly Item[];
   /** How many of the `items` restore the lab. */
   readonly restoring: number;
+  /** The index of the current item. */
   readonly item: number;
   readonly phase: 'acting' | 'waiting' | 'fulfilled' | 'failed';
   /** When the current action, wait or expectation (`items[item]`) began. */
   readonly since: number;
+  /** When the scenario has last changed the data or the tasks. Conditions ignore the alerts from before. */
   readonly mark: number;
   readonly pausedAt: number | null;
   /** How long the computer has slept since `mark`. */
@@ -78,7 +79,7 @@ export interface Moment {
 
 export interface Played {
   readonly machine: ScenarioMachine;
-  readonly action: Deed | null;
+  readonly action: LabAction | null;
 }
 
 /** A topic's owners are unknown for the first few seconds after a lab starts. */
@@ -89,8 +90,10 @@ export function refusal(scenario: Scenario, state: HostState): string | null {
   const { members, redundancy } = scenario.needs;
   if (state.lab.status !== 'running') return 'the lab is not running';
   if ((state.stir?.phase ?? 'over') !== 'over') return 'a chaos test is running; stop that first';
+
   const count = state.members.length;
   if (count < members) return `this scenario needs ${members} members, and the lab has ${count}; add some first`;
+
   const owners = state.lab.plan.redundancy === 0 ? count : state.lab.plan.redundancy;
   if (owners < redundancy) return `this scenario needs redundancy ${redundancy}, and the lab has ${owners}`;
   if (state.data.hosts.length === 0) return 'this scenario needs the sample data of the generator';
@@ -121,29 +124,34 @@ export function beginScenario(scenario: Scenario, moment: Moment): Played {
     wasTouched: false,
     end: null,
   };
-  return begin(machine, [], moment);
+  return beginStep(machine, [], moment);
 }
 
 export function playScenario(before: ScenarioMachine, input: ScenarioInput, moment: Moment): Played {
   // Right after the lab starts, the topic's owners are not known yet, so check again on each input.
   const names = before.names.first === undefined ? namesOf(before.scenario.topic, moment.state) : before.names;
   const machine = names === before.names ? before : withWords({ ...before, names }, moment);
+
   switch (input.kind) {
     case 'look': {
       const { end, wasTouched, changes } = machine;
       if (end !== null)
-        return still({ ...machine, wasTouched: wasTouched || isTouched(end.scene, sceneOf(moment.state, changes)) });
-      const seen = withStudent(machine, moment);
+        return withoutAction({
+          ...machine,
+          wasTouched: wasTouched || isTouched(end.scene, sceneOf(moment.state, changes)),
+        });
+
+      const seen = withStudentChanges(machine, moment);
       // What a step has given up waiting for may still happen.
       const isOpen = seen.phase === 'waiting' || (seen.phase === 'failed' && 'wait' in (seen.items[seen.item] ?? {}));
-      return isOpen && seen.pausedAt === null ? look(seen, moment) : still(seen);
+      return isOpen && seen.pausedAt === null ? checkCondition(seen, moment) : withoutAction(seen);
     }
     case 'slept': {
       const since = machine.since + (machine.pausedAt === null ? input.ms : 0);
-      return still({ ...machine, since, sleptMs: machine.sleptMs + input.ms });
+      return withoutAction({ ...machine, since, sleptMs: machine.sleptMs + input.ms });
     }
     case 'acted': {
-      if (machine.phase !== 'acting') return still(machine);
+      if (machine.phase !== 'acting') return withoutAction(machine);
       const explanation = input.explanation ?? machine.explanation;
       return acted({ ...machine, explanation, expected: sceneOf(moment.state, machine.changes) }, input.error, moment);
     }
@@ -158,8 +166,8 @@ export function playScenario(before: ScenarioMachine, input: ScenarioInput, mome
   }
 }
 
-/** What the step asks the student to do is no disturbance. */
-function withStudent(machine: ScenarioMachine, { state }: Moment): ScenarioMachine {
+/** Adds to the expected state what the step asks the student to do, so that it doesn't count as a disturbance. */
+function withStudentChanges(machine: ScenarioMachine, { state }: Moment): ScenarioMachine {
   const { scenario, step, phase, expected, names } = machine;
   if (expected === null || phase === 'acting' || phase === 'fulfilled') return machine;
   const items = withNames(scenario.steps[step]?.do ?? [], names);
@@ -167,21 +175,23 @@ function withStudent(machine: ScenarioMachine, { state }: Moment): ScenarioMachi
 }
 
 function acted(machine: ScenarioMachine, error: string | null, moment: Moment): Played {
-  return error === null ? enter(machine, machine.item + 1, moment) : fail(machine, error);
+  return error === null ? startItem(machine, machine.item + 1, moment) : fail(machine, error);
 }
 
 /** Advances to the next step. This is allowed even if the current step has failed. */
 function next(machine: ScenarioMachine, moment: Moment): Played {
   const { phase, step, scenario, end } = machine;
-  if ((phase !== 'fulfilled' && phase !== 'failed') || step + 1 >= scenario.steps.length) return still(machine);
+  if ((phase !== 'fulfilled' && phase !== 'failed') || step + 1 >= scenario.steps.length) return withoutAction(machine);
+
   const now = { scene: sceneOf(moment.state, machine.changes), names: namesOf(scenario.topic, moment.state) };
   const skipped = machine.skipped ?? failureOf(machine);
-  const isUsed = end !== null && (machine.wasTouched || isTouched(end.scene, now.scene));
-  const { scene, names } = isUsed ? end : now;
+  const needsRestoring = end !== null && (machine.wasTouched || isTouched(end.scene, now.scene));
+  const { scene, names } = needsRestoring ? end : now;
+
   // The first step does its own setup, so going back to it restores the state that it led to.
   const earlier = [...machine.earlier, { scene: machine.scene ?? scene, names: machine.names }];
-  const restoring = isUsed ? (undoChanges(scene, now.scene) ?? wayBack(scene, now.scene)) : [];
-  return begin({ ...machine, step: step + 1, skipped, scene, names, earlier }, restoring, moment);
+  const restoring = needsRestoring ? (undoChanges(scene, now.scene) ?? rebuildScene(scene, now.scene)) : [];
+  return beginStep({ ...machine, step: step + 1, skipped, scene, names, earlier }, restoring, moment);
 }
 
 /** Plays the previous step again, from the state in which it began. In the first step, this repeats it. */
@@ -189,6 +199,7 @@ function back(machine: ScenarioMachine, moment: Moment): Played {
   const { phase, step, earlier, skipped } = machine;
   const previous = earlier.at(-1);
   if (previous === undefined || phase === 'acting') return repeat(machine, moment);
+
   const stillSkipped = skipped !== null && skipped.step < step - 1 ? skipped : null;
   return repeat(
     { ...machine, ...previous, step: step - 1, earlier: earlier.slice(0, -1), skipped: stillSkipped },
@@ -200,9 +211,10 @@ function repeat(machine: ScenarioMachine, moment: Moment): Played {
   const { phase, scene } = machine;
   // A step can't be repeated while an action is running. Otherwise that action's outcome would be attributed to the
   // repeated step.
-  if (phase === 'acting') return still(machine);
+  if (phase === 'acting') return withoutAction(machine);
+
   const now = sceneOf(moment.state, machine.changes);
-  return begin(machine, scene !== null && differ(scene, now) ? wayBack(scene, now) : [], moment);
+  return beginStep(machine, scene !== null && differ(scene, now) ? rebuildScene(scene, now) : [], moment);
 }
 
 export function isFinished(machine: ScenarioMachine): boolean {
@@ -220,74 +232,11 @@ export function scenarioEnd(machine: ScenarioMachine): Pick<ScenarioResult, 'out
   return { outcome: isFinished(machine) ? 'done' : 'left', step: machine.step + 1, error: null };
 }
 
-export function scenarioRun(machine: ScenarioMachine, state: HostState): ScenarioRun {
-  const { scenario, step, phase, expected } = machine;
-  const item = machine.items[machine.item];
-  const waits = phase === 'waiting' && item !== undefined && 'wait' in item;
-  return {
-    name: scenario.name,
-    title: scenario.title,
-    steps: machine.words.map(({ title, text, notes }, index) => ({
-      title,
-      text,
-      notes,
-      state: index < step ? 'past' : index > step ? 'ahead' : phase,
-    })),
-    current: step,
-    waitingFor:
-      item === undefined || (phase !== 'acting' && phase !== 'waiting')
-        ? null
-        : fillNames('says' in item ? item.says : actionWords(item), machine.names),
-    waitingSince: waits ? machine.since : null,
-    limitMs: waits ? item.limit : null,
-    paused: machine.pausedAt !== null,
-    topic: scenario.topic,
-    isAboutHosts: scenario.steps.some((one) =>
-      one.do.some((deed) => 'incident' in deed && isSilent(deed.incident.kind)),
-    ),
-    explanation: machine.explanation,
-    isRestoring: machine.item < machine.restoring,
-    isDisturbed: phase !== 'acting' && expected !== null && isTouched(expected, sceneOf(state, machine.changes)),
-    error: machine.error,
-    finished: isFinished(machine),
-  };
-}
-
-/**
- * The words that follow "waiting for" in the UI, such as `kapacitor-1 to start`. They are shown while an action runs,
- * which can take several seconds.
- */
-function actionWords(item: Deed): string {
-  if ('crash' in item) return `${item.crash} to crash`;
-  if ('freeze' in item) return `${item.freeze} to freeze`;
-  if ('thaw' in item) return `${item.thaw} to resume`;
-  if ('stop' in item) return `${item.stop} to stop`;
-  if ('start' in item) return `${item.start} to start`;
-  if ('incident' in item) return `the data of ${item.incident.host} to change`;
-  if ('series' in item) return `the series ${item.series.name} to ${item.series.text === undefined ? 'stop' : 'start'}`;
-  if ('cut' in item || 'isolate' in item || 'split' in item || 'links' in item) return 'links to change';
-  if ('no-data' in item) return `the data of ${item['no-data']} to stop`;
-  if ('clock' in item) return `the clock of ${item.clock.member} to change`;
-  if ('notify' in item) return `a handler for ${item.notify}`;
-  if ('inbox' in item) return 'the inbox to fail';
-  if ('add' in item) return 'a new member to start and join';
-  if ('remove' in item) return `${item.remove} to leave the cluster`;
-  if ('share-script-handlers' in item) return 'all members to run with the right share-script-handlers';
-  if ('redundancy' in item) return 'all members to restart with another redundancy';
-  if ('enable' in item) return `${item.enable} to start on every member`;
-  if ('disable' in item) return `${item.disable} to stop on every member`;
-  if ('define' in item) return `${item.define} to start on every member`;
-  if ('silence' in item) return 'every member to know the silence';
-  if ('group' in item) return 'the group handler';
-  if ('explain' in item) return 'the history';
-  return 'faults to be healed';
-}
-
-function still(machine: ScenarioMachine): Played {
+function withoutAction(machine: ScenarioMachine): Played {
   return { machine, action: null };
 }
 
-function begin(machine: ScenarioMachine, restoring: readonly Item[], moment: Moment): Played {
+function beginStep(machine: ScenarioMachine, restoring: readonly Item[], moment: Moment): Played {
   const items = [...restoring, ...(machine.scenario.steps[machine.step]?.do ?? [])];
   const expected = sceneOf(moment.state, machine.changes);
   const begun = {
@@ -299,18 +248,19 @@ function begin(machine: ScenarioMachine, restoring: readonly Item[], moment: Mom
     restoring: restoring.length,
     expected,
   };
-  return enter(withWords(begun, moment), 0, moment);
+  return startItem(withWords(begun, moment), 0, moment);
 }
 
 /** Replaces the placeholders in the title and text of this step and all later ones. */
 function withWords(machine: ScenarioMachine, { state }: Moment): ScenarioMachine {
   const { scenario, step, end, items, restoring, mark } = machine;
   const delayMs = state.lab.plan.delayPerMemberMs;
-  const awaited =
-    end === null
-      ? []
-      : items.slice(restoring).flatMap((item) => ('wait' in item && 'event' in item.wait ? item.wait : []));
+
+  // Once the step is complete, its text can say how its alerts were delivered.
+  const completed = end === null ? [] : items.slice(restoring);
+  const awaited = completed.flatMap((item) => ('wait' in item && 'event' in item.wait ? item.wait : []));
   const accounts = awaited.flatMap((alert) => newestAccount(alert, { state, mark }) ?? []);
+
   // The presenter may have changed the delay since the names were read.
   const names = { ...machine.names, delay: preciseText(delayMs), takeover: takeoverText(accounts, delayMs) };
   const words = scenario.steps.map(({ title, text, notes }, index) =>
@@ -322,46 +272,46 @@ function withWords(machine: ScenarioMachine, { state }: Moment): ScenarioMachine
 }
 
 /** Starts the item at `index`: runs an action, starts a timed wait, or checks an expectation. */
-function enter(machine: ScenarioMachine, index: number, moment: Moment): Played {
+function startItem(machine: ScenarioMachine, index: number, moment: Moment): Played {
   const item = machine.items[index];
   const entered: ScenarioMachine = { ...machine, item: index, since: moment.now, error: null };
+
   if (item === undefined) {
     const end = { scene: sceneOf(moment.state, machine.changes), names: namesOf(machine.scenario.topic, moment.state) };
-    return still(withWords({ ...entered, phase: 'fulfilled', end }, moment));
+    return withoutAction(withWords({ ...entered, phase: 'fulfilled', end }, moment));
   }
+
   if (!('wait' in item) && machine.names.first === undefined && namesAnOwner(item)) {
     const says = `the owners of ${machine.scenario.topic} to be known`;
     const items = machine.items.toSpliced(index, 0, { wait: { is: 'owners' }, limit: ownersLimitMs, says });
-    return enter(
-      { ...machine, items, restoring: machine.restoring + (index < machine.restoring ? 1 : 0) },
-      index,
-      moment,
-    );
+    const restoring = index < machine.restoring ? machine.restoring + 1 : machine.restoring;
+    return startItem({ ...machine, items, restoring }, index, moment);
   }
-  if ('wait' in item || 'expect' in item) return look({ ...entered, phase: 'waiting' }, moment);
+
+  if ('wait' in item || 'expect' in item) return checkCondition({ ...entered, phase: 'waiting' }, moment);
+
   // Later conditions ignore the alerts from before the lesson changed the data or the tasks.
   const isUndoing = index < machine.restoring && 'incident' in item && item.incident.kind === 'none';
-  const marked =
-    !isUndoing && ['incident', 'series', 'define', 'no-data'].some((kind) => kind in item)
-      ? { mark: moment.now, sleptMs: 0 }
-      : {};
+  const raisesAlerts = ['incident', 'series', 'define', 'no-data'].some((kind) => kind in item);
+  const marked = raisesAlerts && !isUndoing ? { mark: moment.now, sleptMs: 0 } : {};
   const changes = changesAfter(machine.changes, item);
   return { machine: { ...entered, ...marked, phase: 'acting', changes }, action: withNames(item, machine.names) };
 }
 
-function changesAfter(changes: Changes, deed: Deed): Changes {
+function changesAfter(changes: Changes, action: LabAction): Changes {
   const { tasks, silences, series } = changes;
-  if ('enable' in deed) return { ...changes, tasks: { ...tasks, [deed.enable]: true } };
-  if ('disable' in deed) return { ...changes, tasks: { ...tasks, [deed.disable]: false } };
-  if ('silence' in deed) return { ...changes, silences: [...silences, deed] };
-  if ('series' in deed)
-    return { ...changes, series: [...series.filter((one) => one.series.name !== deed.series.name), deed] };
-  if ('share-script-handlers' in deed) return { ...changes, sharing: deed };
-  if (!('heal' in deed)) return changes;
+  if ('enable' in action) return { ...changes, tasks: { ...tasks, [action.enable]: true } };
+  if ('disable' in action) return { ...changes, tasks: { ...tasks, [action.disable]: false } };
+  if ('silence' in action) return { ...changes, silences: [...silences, action] };
+  if ('series' in action)
+    return { ...changes, series: [...series.filter((one) => one.series.name !== action.series.name), action] };
+  if ('share-script-handlers' in action) return { ...changes, sharing: action };
+  if (!('heal' in action)) return changes;
+
   return {
     ...changes,
-    silences: deed.heal === 'all' || deed.heal === 'silences' ? [] : silences,
-    series: deed.heal === 'all' || deed.heal === 'faults' ? [] : series,
+    silences: action.heal === 'all' || action.heal === 'silences' ? [] : silences,
+    series: action.heal === 'all' || action.heal === 'faults' ? [] : series,
   };
 }
 
@@ -369,28 +319,30 @@ function namesAnOwner(item: Item): boolean {
   return /\{(first|second|third)\}/.test(JSON.stringify(item));
 }
 
-function look(machine: ScenarioMachine, moment: Moment): Played {
+function checkCondition(machine: ScenarioMachine, moment: Moment): Played {
   const { scenario, names, mark, sleptMs } = machine;
   const item = machine.items[machine.item];
-  if (item === undefined || !('wait' in item || 'expect' in item)) return still(machine);
+  if (item === undefined || !('wait' in item || 'expect' in item)) return withoutAction(machine);
+
   const condition = 'wait' in item ? item.wait : item.expect;
-  const seen = unmet(condition, { ...moment, mark, sleptMs, names, topic: scenario.topic });
-  if (seen === null) return enter(machine, machine.item + 1, moment);
+  const reason = unmet(condition, { ...moment, mark, sleptMs, names, topic: scenario.topic });
+  if (reason === null) return startItem(machine, machine.item + 1, moment);
+
   const says = fillNames(item.says, names);
-  if ('expect' in item) return fail(machine, `expected ${says}, but ${seen}`);
-  if (moment.now - machine.since < item.limit) return still(machine);
-  return fail(machine, `waited ${preciseText(item.limit)} for ${says}, but ${seen}`);
+  if ('expect' in item) return fail(machine, `expected ${says}, but ${reason}`);
+  if (moment.now - machine.since < item.limit) return withoutAction(machine);
+  return fail(machine, `waited ${preciseText(item.limit)} for ${says}, but ${reason}`);
 }
 
 function fail(machine: ScenarioMachine, error: string): Played {
-  return still({ ...machine, phase: 'failed', error });
+  return withoutAction({ ...machine, phase: 'failed', error });
 }
 
 /** Pauses or resumes the scenario. Time spent paused doesn't count towards the current wait. */
 function pause(machine: ScenarioMachine, paused: boolean, { now }: Moment): Played {
-  if (paused === (machine.pausedAt !== null)) return still(machine);
-  if (paused) return still({ ...machine, pausedAt: now });
-  return still({ ...machine, pausedAt: null, since: machine.since + (now - (machine.pausedAt ?? now)) });
+  if (paused === (machine.pausedAt !== null)) return withoutAction(machine);
+  if (paused) return withoutAction({ ...machine, pausedAt: now });
+  return withoutAction({ ...machine, pausedAt: null, since: machine.since + (now - (machine.pausedAt ?? now)) });
 }
 
 /**

@@ -20,7 +20,9 @@ export function namesOf(topic: string, { topics, members, lab }: HostState): Nam
   const owners = topics.find((one) => one.topic === topic)?.owners ?? [];
   const byRank = owners.flatMap((id) => members.find((member) => member.id === id)?.name ?? []);
   const others = members.map(({ name }) => name).filter((name) => !byRank.includes(name));
-  const [first, second, third] = byRank.length === 0 || changingOwners(members) !== null ? [] : [...byRank, ...others];
+  const areOwnersKnown = byRank.length > 0 && changingOwners(members) === null;
+  const [first, second, third] = areOwnersKnown ? [...byRank, ...others] : [];
+
   return {
     first,
     second,
@@ -56,7 +58,9 @@ export function takeoverText(accounts: readonly AlertAccount[], delayMs: number)
     const [delivery] = alert.deliveries;
     const turn = alert.steps.find((step) => isTakeover(step) && step.member === delivery?.member);
     if (delivery === undefined || turn === undefined) continue;
-    const [start, rank] = [publishedAt(alert), turn.rank ?? 1];
+
+    const start = publishedAt(alert);
+    const rank = turn.rank ?? 1;
     const after = `after ${(Math.max(0, delivery.at - start) / 1000).toFixed(1)} s`;
     if (turn.at - start < rank * delayMs - slackMs)
       return `${after}, because nobody waits ${delay} for an owner that is declared dead`;

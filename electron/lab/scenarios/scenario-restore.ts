@@ -7,98 +7,128 @@ import type { Condition, ScenarioItem } from './scenario-file.ts';
 import { differ, isAbout, type Scene } from './scenario-scene.ts';
 
 /** The actions that only restoring needs. Scenario files can't have them. */
-export type RestoringDeed = { readonly links: readonly LinkFaultState[] } | { readonly resume: 'data' };
-type Plan = readonly (ScenarioItem | RestoringDeed)[];
+export type RestoringAction = { readonly links: readonly LinkFaultState[] } | { readonly resume: 'data' };
+type Item = ScenarioItem | RestoringAction;
+type Plan = readonly Item[];
 
 const wait = (condition: Condition): ScenarioItem => ({
   wait: condition,
   limit: 60_000,
   says: 'the lab to return to its state before this step',
 });
-const takeDown = ({ name, process }: Scene['down'][number]): ScenarioItem =>
-  process === 'crashed' ? { crash: name } : process === 'frozen' ? { freeze: name } : { stop: name };
-const without = <T>(all: readonly T[], others: readonly T[]): readonly T[] =>
-  all.filter((one) => others.every((other) => differ(one, other)));
 
-/**
- * Undoes only what the presenter has changed, so the lesson's own faults and alerts stay. Null if that is not enough,
- * because the presenter has changed the list of members, or what became of the lesson's alerts.
- */
-export function undoChanges(scene: Scene, now: Scene): Plan | null {
-  const ownAlerts = ({ alerts }: Scene) =>
-    alerts
-      .filter(({ event }) => scene.incidents.some(({ host, kind }) => kind !== 'flapping' && isAbout(event, host)))
-      .map(({ event, level, isPending }) => `${event} ${level} ${isPending}`)
-      .sort();
-  if (
-    differ(scene.members, now.members) ||
-    without(scene.incidents, now.incidents).length > 0 ||
-    differ(ownAlerts(scene), ownAlerts(now))
-  )
-    return null;
-  const ifChanged = (part: keyof Scene, ...items: Plan): Plan => (differ(scene[part], now[part]) ? items : []);
-  const raised = without(now.incidents, scene.incidents).map(({ host }) => host);
-  // While the lesson itself keeps alerts from arriving, the presenter's would be awaited in vain.
-  const canSettle = scene.links.length + scene.inbox.length === 0 && !scene.alerts.some(({ isPending }) => isPending);
-  const recoveries = now.alerts.filter(
-    ({ event, key }) => raised.some((host) => isAbout(event, host)) && scene.alerts.every((old) => old.key !== key),
-  );
-  return [
-    ...ifChanged('isDataPaused', { resume: 'data' }),
-    ...ifChanged('inbox', { heal: 'inbox' }, ...scene.inbox),
-    ...ifChanged('links', { links: scene.links }),
-    ...ifChanged('memberFaults', { heal: 'clocks' }, { heal: 'data' }, ...scene.memberFaults),
-    ...without(now.down, scene.down).map(({ name, process }) =>
-      process === 'frozen' ? { thaw: name } : { start: name },
-    ),
-    ...ifChanged('redundancy', { redundancy: scene.redundancy }),
-    ...(canSettle ? [wait({ is: 'calm' })] : []),
-    ...raised.map((host) => ({ incident: { host, kind: 'none' as const } })),
-    // A member that goes down while it sends an alert makes the next owner send that alert again.
-    ...(canSettle
-      ? [...recoveries.map(({ event }) => wait({ is: 'level', event, level: 'OK' })), wait({ is: 'calm' })]
-      : []),
-    ...without(scene.down, now.down).map(takeDown),
-    ...scene.splitOff.map((member) => wait({ is: 'split-off', member })),
-  ];
+function takeDown({ name, process }: Scene['down'][number]): ScenarioItem {
+  if (process === 'crashed') return { crash: name };
+  if (process === 'frozen') return { freeze: name };
+  return { stop: name };
 }
 
-/**
- * Returns the items that restore the earlier state. They first heal everything and wait until all alerts have cleared.
- * Then they recreate the earlier faults, so that the same alerts fire again.
- */
-export function wayBack(scene: Scene, now: Scene): Plan {
-  const isHot = (event: string): boolean =>
-    scene.incidents.some(({ host, kind }) => kind !== 'flapping' && isAbout(event, host));
+function bringBack({ name, process }: Scene['down'][number]): ScenarioItem {
+  return process === 'frozen' ? { thaw: name } : { start: name };
+}
+
+function without<T>(items: readonly T[], others: readonly T[]): readonly T[] {
+  return items.filter((item) => others.every((other) => differ(item, other)));
+}
+
+/** Whether the alert is about a host that had a lasting incident in this scene. */
+function hasIncident(scene: Scene, event: string): boolean {
+  return scene.incidents.some(({ host, kind }) => kind !== 'flapping' && isAbout(event, host));
+}
+
+/** False if the presenter has changed the list of members, or the lesson's own incidents or alerts. */
+function canUndo(scene: Scene, now: Scene): boolean {
+  const lessonAlerts = ({ alerts }: Scene) =>
+    alerts
+      .filter(({ event }) => hasIncident(scene, event))
+      .map(({ event, level, isPending }) => `${event} ${level} ${isPending}`)
+      .sort();
+
+  if (differ(scene.members, now.members)) return false;
+  if (without(scene.incidents, now.incidents).length > 0) return false;
+  return !differ(lessonAlerts(scene), lessonAlerts(now));
+}
+
+/** Undoes only what the presenter has changed, so the lesson's own faults and alerts stay. Null if that is not enough. */
+export function undoChanges(scene: Scene, now: Scene): Plan | null {
+  if (!canUndo(scene, now)) return null;
+
+  const plan: Item[] = [];
+  const hasChanged = (part: keyof Scene): boolean => differ(scene[part], now[part]);
+
+  if (hasChanged('isDataPaused')) plan.push({ resume: 'data' });
+  if (hasChanged('inbox')) plan.push({ heal: 'inbox' }, ...scene.inbox);
+  if (hasChanged('links')) plan.push({ links: scene.links });
+  if (hasChanged('memberFaults')) plan.push({ heal: 'clocks' }, { heal: 'data' }, ...scene.memberFaults);
+  plan.push(...without(now.down, scene.down).map(bringBack));
+  if (hasChanged('redundancy')) plan.push({ redundancy: scene.redundancy });
+
+  // While the lesson itself keeps alerts from arriving, the presenter's would be awaited in vain.
+  const canSettle = scene.links.length + scene.inbox.length === 0 && !scene.alerts.some(({ isPending }) => isPending);
+  if (canSettle) plan.push(wait({ is: 'calm' }));
+
+  const raisedHosts = without(now.incidents, scene.incidents).map(({ host }) => host);
+  for (const host of raisedHosts) plan.push({ incident: { host, kind: 'none' } });
+
+  // A member that goes down while it sends an alert makes the next owner send that alert again.
+  if (canSettle) {
+    for (const { event, key } of now.alerts) {
+      const isRaised = raisedHosts.some((host) => isAbout(event, host)) && scene.alerts.every((old) => old.key !== key);
+      if (isRaised) plan.push(wait({ is: 'level', event, level: 'OK' }));
+    }
+    plan.push(wait({ is: 'calm' }));
+  }
+
+  plan.push(...without(scene.down, now.down).map(takeDown));
+  for (const member of scene.splitOff) plan.push(wait({ is: 'split-off', member }));
+  return plan;
+}
+
+/** Restores the earlier scene from scratch: heals everything, and then causes its faults and alerts again. */
+export function rebuildScene(scene: Scene, now: Scene): Plan {
+  return [...healingItems(scene, now), ...recreatingItems(scene)];
+}
+
+/** Leads to a calm lab that has the scene's members, settings and tasks. */
+function healingItems(scene: Scene, now: Scene): Plan {
+  // The scenario's silences stay until the alerts have cleared, or their end would send what they hold.
+  const hasSilences = now.silences.length > 0;
+  const plan: Item[] = [{ heal: hasSilences ? 'faults' : 'all' }];
+
+  for (const name of now.members) if (!scene.members.includes(name)) plan.push({ remove: name });
+  for (const name of scene.members) if (!now.members.includes(name)) plan.push({ add: 'member' });
+  plan.push({ redundancy: scene.redundancy });
+  if (scene.sharing !== undefined) plan.push(scene.sharing);
+  plan.push(wait({ is: 'members-agree' }));
+
+  // Restore the tasks before waiting for alerts to clear, because a disabled task never clears its alerts.
+  for (const [task, isEnabled] of Object.entries(scene.tasks))
+    plan.push(isEnabled ? { enable: task } : { disable: task });
+
   // Only two kinds of alerts must clear: those raised since the scene was recorded, and those on hosts that had an
   // incident at that time. The rest may never clear, for example because their task was deleted.
-  const isNew = ({ event, key }: Scene['alerts'][number]): boolean =>
-    isHot(event) || !scene.alerts.some((before) => before.key === key);
-  return [
-    // The scenario's silences stay until the alerts have cleared, or their end would send what they hold.
-    { heal: now.silences.length === 0 ? 'all' : 'faults' },
-    ...now.members.filter((name) => !scene.members.includes(name)).map((name) => ({ remove: name })),
-    ...scene.members.filter((name) => !now.members.includes(name)).map(() => ({ add: 'member' as const })),
-    { redundancy: scene.redundancy },
-    ...(scene.sharing === undefined ? [] : [scene.sharing]),
-    wait({ is: 'members-agree' }),
-    // Restore the tasks before waiting for alerts to clear, because a disabled task never clears its alerts.
-    ...Object.entries(scene.tasks).map(([task, isEnabled]) => (isEnabled ? { enable: task } : { disable: task })),
-    ...now.alerts.filter(isNew).map(({ event }) => wait({ is: 'level', event, level: 'OK' })),
-    ...(now.silences.length === 0 ? [] : [{ heal: 'silences' as const }]),
-    wait({ is: 'calm' }),
-    ...scene.silences,
-    ...scene.down.map(takeDown),
-    ...(scene.links.length === 0 ? [] : [{ links: scene.links }]),
-    ...scene.inbox,
-    ...scene.memberFaults,
-    ...scene.splitOff.map((member) => wait({ is: 'split-off', member })),
-    ...scene.incidents.map((incident) => ({ incident })),
-    ...scene.series,
-    ...scene.alerts
-      .filter(({ event, level }) => isHot(event) && level === 'CRITICAL')
-      .map(({ event, isPending }) =>
-        wait(isPending ? { is: 'published', event, level: 'CRITICAL' } : { is: 'level', event, level: 'CRITICAL' }),
-      ),
-  ];
+  for (const { event, key } of now.alerts) {
+    const mustClear = hasIncident(scene, event) || !scene.alerts.some((before) => before.key === key);
+    if (mustClear) plan.push(wait({ is: 'level', event, level: 'OK' }));
+  }
+
+  if (hasSilences) plan.push({ heal: 'silences' });
+  plan.push(wait({ is: 'calm' }));
+  return plan;
+}
+
+function recreatingItems(scene: Scene): Plan {
+  const plan: Item[] = [...scene.silences, ...scene.down.map(takeDown)];
+  if (scene.links.length > 0) plan.push({ links: scene.links });
+  plan.push(...scene.inbox, ...scene.memberFaults);
+  for (const member of scene.splitOff) plan.push(wait({ is: 'split-off', member }));
+
+  for (const incident of scene.incidents) plan.push({ incident });
+  plan.push(...scene.series);
+
+  for (const { event, level, isPending } of scene.alerts) {
+    if (level !== 'CRITICAL' || !hasIncident(scene, event)) continue;
+    plan.push(wait({ is: isPending ? 'published' : 'level', event, level }));
+  }
+  return plan;
 }

@@ -2,12 +2,12 @@
  * Records the lab's state at the start of a step (a "scene"), so that `scenario-restore.ts` can return to it. This
  * module has no side effects.
  */
-import type { HostState, LinkFaultState } from '../../contract/state.ts';
+import type { ActiveFault, HostState, LinkFaultState } from '../../contract/state.ts';
 import { inboxModes } from '../../contract/inbox-faults.ts';
 import { incident as incidents, type Incident } from '../../contract/sample-data.ts';
 import { isPaused } from '../../contract/stoppage.ts';
-import { lossOf } from './scenario-condition.ts';
-import type { ScenarioItem } from './scenario-file.ts';
+import { whyNotSplitOff } from './scenario-condition.ts';
+import type { Condition, ScenarioItem } from './scenario-file.ts';
 
 export interface Scene {
   readonly members: readonly string[];
@@ -52,10 +52,12 @@ interface EventScene {
 export function sceneOf(state: HostState, { tasks, silences, series, sharing }: Changes): Scene {
   const { members, lab, links, faults, data, alerts } = state;
   const events = new Map<string, EventScene>();
+
   for (const { event, level, key, deliveries, outcome } of alerts) {
     if (!data.hosts.some(({ host }) => isAbout(event, host)) || events.has(event)) continue;
     events.set(event, { event, level, key, deliveries: deliveries.length, isPending: outcome === 'pending' });
   }
+
   return {
     members: members.map(({ name }) => name),
     redundancy: lab.plan.redundancy,
@@ -66,16 +68,11 @@ export function sceneOf(state: HostState, { tasks, silences, series, sharing }: 
     inbox: faults.flatMap(({ kind, members: [member], delayMs }) =>
       inboxModes.filter((mode) => kind === `inbox-${mode}`).map((inbox) => ({ inbox, for: member, delay: delayMs })),
     ),
-    memberFaults: faults.flatMap(({ kind, members: [member = ''], aheadMs = 0 }): Scene['memberFaults'] => {
-      if (kind === 'no-data') return [{ 'no-data': member }];
-      return kind === 'clock'
-        ? [{ clock: aheadMs > 0 ? { member, ahead: aheadMs } : { member, behind: -aheadMs } }]
-        : [];
-    }),
+    memberFaults: faults.flatMap(memberFaultItems),
     isDataPaused: isPaused(data),
     incidents: data.hosts.flatMap(({ host, incident }) => (isIncident(incident) ? [{ host, kind: incident }] : [])),
     splitOff: members
-      .filter(({ name, process }) => process === 'running' && links.length > 0 && lossOf(name, state) === null)
+      .filter(({ name, process }) => process === 'running' && links.length > 0 && whyNotSplitOff(name, state) === null)
       .map(({ name }) => name),
     tasks,
     silences,
@@ -85,10 +82,17 @@ export function sceneOf(state: HostState, { tasks, silences, series, sharing }: 
   };
 }
 
+function memberFaultItems({ kind, members: [member = ''], aheadMs = 0 }: ActiveFault): Scene['memberFaults'] {
+  if (kind === 'no-data') return [{ 'no-data': member }];
+  if (kind !== 'clock') return [];
+  return [{ clock: aheadMs > 0 ? { member, ahead: aheadMs } : { member, behind: -aheadMs } }];
+}
+
 function isIncident(incident: string | null): incident is Incident {
   return incidents.safeParse(incident).success;
 }
 
+/** Whether an alert's ID, such as `cpu_high:db-02`, names this host. */
 export function isAbout(event: string, host: string): boolean {
   return event.split(':').includes(host, 1);
 }
@@ -98,10 +102,10 @@ export function isAbout(event: string, host: string): boolean {
  * the members' views of each other, because both also change on their own.
  */
 export function isTouched(before: Scene, now: Scene): boolean {
-  return differ(touchable(before), touchable(now));
+  return differ(changeableParts(before), changeableParts(now));
 }
 
-function touchable({ members, redundancy, down, links, inbox, memberFaults, isDataPaused, incidents }: Scene) {
+function changeableParts({ members, redundancy, down, links, inbox, memberFaults, isDataPaused, incidents }: Scene) {
   return { members, redundancy, down, links, inbox, memberFaults, isDataPaused, incidents };
 }
 
@@ -114,23 +118,33 @@ export const differ = (a: unknown, b: unknown): boolean => JSON.stringify(a) !==
 export function withAsked(expected: Scene, now: Scene, items: readonly ScenarioItem[]): Scene {
   const waits = items.flatMap((item) => ('wait' in item ? item.wait : []));
   const actions = items.filter((item) => !('wait' in item || 'expect' in item));
-  const mentioned = JSON.stringify(actions);
-  const named = waits.flatMap((wait) =>
-    wait.is === 'step' ? [] : 'member' in wait ? wait.member : 'members' in wait ? wait.members : [],
-  );
-  const asked = named.filter((name) => !mentioned.includes(`"${name}"`));
-  const asksToHeal = waits.some(({ is }) => is === 'members-agree') && actions.length === 0;
-  const isAsked = ({ name }: { readonly name: string }): boolean => asked.includes(name);
+  const onlyWaits = actions.length === 0;
+
+  // The student is asked to change the members that the step waits for, and that none of its actions names.
+  const actionsJson = JSON.stringify(actions);
+  const askedMembers = waits.flatMap(awaitedMembers).filter((name) => !actionsJson.includes(`"${name}"`));
+  const asksToHeal = onlyWaits && waits.some(({ is }) => is === 'members-agree');
   const asksForLinks =
-    asked.length > 0 && waits.some(({ is }) => is === 'seen' || is === 'split-off' || is === 'apart');
+    askedMembers.length > 0 && waits.some(({ is }) => is === 'seen' || is === 'split-off' || is === 'apart');
+  const asksForIncident = onlyWaits && waits.some((wait) => 'event' in wait);
+
   const down = now.members.flatMap((name) => {
-    const isFree = isAsked({ name }) || (asksToHeal && !now.down.some((one) => one.name === name));
-    return (isFree ? now : expected).down.filter((one) => one.name === name);
+    const isUp = !now.down.some((member) => member.name === name);
+    const mayHaveChanged = askedMembers.includes(name) || (asksToHeal && isUp);
+    return (mayHaveChanged ? now : expected).down.filter((member) => member.name === name);
   });
+
   return {
     ...expected,
     down,
     links: asksForLinks || (asksToHeal && now.links.length === 0) ? now.links : expected.links,
-    incidents: actions.length === 0 && waits.some((wait) => 'event' in wait) ? now.incidents : expected.incidents,
+    incidents: asksForIncident ? now.incidents : expected.incidents,
   };
+}
+
+/** The members whose process or links must change for the condition to be met. */
+function awaitedMembers(condition: Condition): readonly string[] {
+  if (condition.is === 'step') return [];
+  if ('member' in condition) return [condition.member];
+  return 'members' in condition ? condition.members : [];
 }

@@ -1,4 +1,7 @@
-/** Draws the faults and the alerts of a stir. The same seed and members always give the same result. */
+/**
+ * Draws the random faults and alerts of a stir, which users know as a chaos test. The same seed and members always
+ * give the same result.
+ */
 import { healthyLink, type LinkSettings } from '../../../member/api/link-settings.ts';
 import { present } from '../../../member/base/assert.ts';
 import { randomBelow, seededRandom, shuffle, type Random } from '../../../member/base/random.ts';
@@ -26,26 +29,31 @@ type Kind = (typeof kinds)[number];
  * Only the inbox fails until then. Once members or links have faults, duplicates and a wrong order are allowed, so the
  * verdict could not tell whether retries keep the order.
  */
-const calmMs = 14_000;
+const inboxOnlyMs = 14_000;
 
 /** Each kind of fault occurs at least once. Faults overlap, but never on the same process, link or inbox. */
 export function drawFaults(seed: number, members: readonly string[]): readonly StirStep[] {
   const random = seededRandom(seed);
   const deck: Kind[] = [...kinds, pick(random, kinds), pick(random, kinds)];
   shuffle(random, deck);
-  const slotMs = (stirMs - calmMs - 4_000) / deck.length;
+  const slotMs = (stirMs - inboxOnlyMs - 4_000) / deck.length;
+
   const turns = [
     { kind: 'inbox' as const, fromMs: between(random, 1_000, 3_000), lengthMs: between(random, 5_000, 8_000) },
     ...deck.map((kind, slot) => ({
       kind,
-      fromMs: Math.round(calmMs + slot * slotMs) + between(random, 0, slotMs),
+      fromMs: Math.round(inboxOnlyMs + slot * slotMs) + between(random, 0, slotMs),
       lengthMs: between(random, 3_000, 18_000),
     })),
   ];
-  const faults = turns.map((turn) => ({ ...turn, ...faultOf(turn.kind, random, members) }));
+
+  const faults = turns.map((turn) => ({ ...turn, ...drawFault(turn.kind, random, members) }));
   const steps = faults.flatMap(({ fromMs, lengthMs, begin, end, targets }, index): StirStep[] => {
-    const rival = faults.slice(index + 1).find((later) => later.targets.some((target) => targets.includes(target)));
-    const toMs = Math.min(fromMs + lengthMs, rival?.fromMs ?? stirMs, stirMs);
+    const nextOnTarget = faults
+      .slice(index + 1)
+      .find((later) => later.targets.some((target) => targets.includes(target)));
+    const toMs = Math.min(fromMs + lengthMs, nextOnTarget?.fromMs ?? stirMs, stirMs);
+
     return [
       { afterMs: fromMs, change: begin },
       { afterMs: toMs, change: end },
@@ -61,10 +69,11 @@ interface DrawnFault {
   readonly targets: readonly string[];
 }
 
-function faultOf(kind: Kind, random: Random, members: readonly string[]): DrawnFault {
+function drawFault(kind: Kind, random: Random, members: readonly string[]): DrawnFault {
   const name = pick(random, members);
   const others = members.filter((member) => member !== name);
-  const one = [pick(random, others)];
+  const onePeer = [pick(random, others)];
+
   const link = (peers: readonly string[], isOneWay: boolean, part: Partial<LinkSettings>): DrawnFault => {
     const links = peers.flatMap((to) => [{ from: name, to }, ...(isOneWay ? [] : [{ from: to, to: name }])]);
     return {
@@ -73,6 +82,7 @@ function faultOf(kind: Kind, random: Random, members: readonly string[]): DrawnF
       targets: links.map(({ from, to }) => `${from} ${to}`),
     };
   };
+
   switch (kind) {
     case 'crash':
     case 'freeze':
@@ -86,11 +96,11 @@ function faultOf(kind: Kind, random: Random, members: readonly string[]): DrawnF
     case 'mute':
       return link(others, kind === 'mute', { cut: true });
     case 'cut':
-      return link(one, pick(random, [false, true]), { cut: true });
+      return link(onePeer, pick(random, [false, true]), { cut: true });
     case 'delay':
-      return link(one, false, { delayMs: pick(random, [100, 300, 800]) });
+      return link(onePeer, false, { delayMs: pick(random, [100, 300, 800]) });
     case 'loss':
-      return link(one, false, { loss: pick(random, [0.1, 0.3, 0.6]) });
+      return link(onePeer, false, { loss: pick(random, [0.1, 0.3, 0.6]) });
     case 'inbox': {
       const member = pick(random, [null, null, name]);
       return {
@@ -108,20 +118,17 @@ export function drawLevels(seed: number): readonly HostLevels[] {
     const changes: HostLevels['changes'][number][] = [];
     for (let afterMs = between(random, 500, 4_000); afterMs < stirMs; afterMs += between(random, 2_000, 8_000)) {
       const before = changes.at(-1)?.level ?? 'OK';
-      changes.push({
-        afterMs,
-        level: pick(
-          random,
-          levels.filter((level) => level !== before),
-        ),
-      });
+      const otherLevels = levels.filter((level) => level !== before);
+      changes.push({ afterMs, level: pick(random, otherLevels) });
     }
     return { host, changes };
   });
 }
 
 function pick<Item>(random: Random, items: readonly Item[]): Item {
-  return present(items.map((item) => ({ item }))[randomBelow(random, items.length)], 'something to draw').item;
+  // An item may be null, so each is wrapped.
+  const wrapped = items.map((item) => ({ item }));
+  return present(wrapped[randomBelow(random, items.length)], 'something to draw').item;
 }
 
 /** A time in steps of 100 ms. */

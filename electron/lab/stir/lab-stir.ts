@@ -1,4 +1,7 @@
-/** Stirs a lab: applies the faults that a seed has drawn, heals them, waits for the members to settle, and judges. */
+/**
+ * Runs a stir, which users know as a chaos test: applies the faults that a seed has drawn, heals them, waits for the
+ * members to settle, and judges what the inbox has got.
+ */
 import { setTimeout as delay } from 'node:timers/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { InboxDelivery } from '../../watch/alert-log.ts';
@@ -15,9 +18,9 @@ import { StirWorkload } from './workload.ts';
 
 const pointEveryMs = 500;
 const agreeLimitMs = 30_000;
-const lookEveryMs = 1_000;
+const checkIntervalMs = 1_000;
 /** A good verdict must hold for this many looks in a row, because a sync can still lead to a correction (rule D31). */
-const goodLooks = 3;
+const goodChecksNeeded = 3;
 /** Long enough for two of the longest waits between retries (rule D18), and for the members to find each other. */
 const settleLimitMs = 90_000;
 
@@ -30,22 +33,24 @@ export class LabStir {
   }
 
   run(seed: number): Promise<Result<StirRun, LabError>> {
-    const verdictFault = ({ error, verdict }: StirRun): string | null => error ?? verdict?.violations[0]?.text ?? null;
+    const firstProblem = ({ error, verdict }: StirRun): string | null => error ?? verdict?.violations[0]?.text ?? null;
     return this.lab.act(
       `kapacitor-lab chaos --seed ${seed}`,
       async ({ context }) => {
         const refusal = this.refusal();
         if (refusal !== null) return failure('wrong-state', refusal);
+
         const stop = new AbortController();
         const unwatch = this.lab.store.watch(() => (this.lab.isUp ? undefined : stop.abort()));
-        const over = new Stirring(this.lab, context, seed, stop.signal).run().finally(() => {
+        const over = new ChaosRun(this.lab, context, seed, stop.signal).run().finally(() => {
           unwatch();
           this.current = null;
         });
+
         this.current = { stop, over };
         return ok(await over);
       },
-      verdictFault,
+      firstProblem,
     );
   }
 
@@ -70,7 +75,7 @@ export class LabStir {
 }
 
 /** One stir, from its first point to its verdict. */
-class Stirring {
+class ChaosRun {
   private readonly lab: Lab;
   private readonly context: LabContext;
   private readonly stopped: AbortSignal;
@@ -89,12 +94,13 @@ class Stirring {
 
   async run(): Promise<StirRun> {
     this.show({});
-    const defined = (await this.untilAgreed())
-      ? await this.workload.define()
-      : err('the members do not agree on who is alive');
+
+    const haveAgreed = await this.untilAgreed();
+    const defined = haveAgreed ? await this.workload.define() : err('the members do not agree on who is alive');
     const judged = defined.ok ? await this.stirAndJudge() : defined;
-    const left = this.lab.isUp ? await this.putBack() : ok(undefined);
-    const errors = [judged, left].flatMap((result) => (result.ok ? [] : result.error));
+    const cleanedUp = this.lab.isUp ? await this.putBack() : ok(undefined);
+
+    const errors = [judged, cleanedUp].flatMap((result) => (result.ok ? [] : result.error));
     return this.show({ phase: 'over', verdict: judged.ok ? judged.value : null, error: errors.join('; ') || null });
   }
 
@@ -102,7 +108,8 @@ class Stirring {
     const { seed, startedAt } = this.show({ startedAt: Date.now() });
     const levels = drawLevels(seed);
     const timer = setInterval(() => this.workload.write(levels, startedAt, Date.now()), pointEveryMs);
-    const undos = [
+
+    const cleanups = [
       () => clearInterval(timer),
       this.lab.activity.followObservations((noticed) => this.noticed.push(...noticed.filter(isJudged))),
       this.lab.activity.followDeliveries((delivery) => {
@@ -110,9 +117,11 @@ class Stirring {
         if (delivery.topic === stirTopic) this.deliveries.push({ ...delivery, member });
       }),
     ];
+
     try {
       const stirred = await this.stir();
       if (!stirred.ok) return stirred;
+
       const { noticed, deliveries, context } = this;
       return await this.settle(() =>
         judgeStir({
@@ -125,13 +134,14 @@ class Stirring {
         }),
       );
     } finally {
-      for (const undo of undos) undo();
+      for (const cleanup of cleanups) cleanup();
     }
   }
 
   private async stir(): Promise<Result<void, string>> {
     const { seed, startedAt } = this.shown;
     const members = this.context.plan.members.map(({ name }) => name);
+
     for (const { afterMs, change } of drawFaults(seed, members)) {
       const waited = await this.wait(startedAt + afterMs - Date.now());
       if (!waited.ok) return waited;
@@ -139,6 +149,7 @@ class Stirring {
       if (!done.ok) return err(done.error.message);
       this.show({ steps: [...this.shown.steps, { afterMs, text: changeSentence(change) }] });
     }
+
     const waited = await this.wait(startedAt + stirMs - Date.now());
     return waited.ok ? this.heal() : waited;
   }
@@ -168,14 +179,17 @@ class Stirring {
   private async settle(judge: () => StirVerdict): Promise<Result<StirVerdict, string>> {
     this.show({ phase: 'settling' });
     const limit = Date.now() + settleLimitMs;
-    for (let good = 0; ;) {
-      const waited = await this.wait(lookEveryMs);
+    let goodChecks = 0;
+
+    for (;;) {
+      const waited = await this.wait(checkIntervalMs);
       if (!waited.ok) return waited;
+
       const unsettled = await this.workload.unsettled();
       const verdict = judge();
       const violations = [...unsettled, ...verdict.violations];
-      good = violations.length === 0 ? good + 1 : 0;
-      if (good === goodLooks || Date.now() > limit) return ok({ ...verdict, violations });
+      goodChecks = violations.length === 0 ? goodChecks + 1 : 0;
+      if (goodChecks === goodChecksNeeded || Date.now() > limit) return ok({ ...verdict, violations });
     }
   }
 

@@ -1,5 +1,5 @@
 /**
- * Judges a stir by the invariants in resources/docs/internals/cluster.md. The receiver's judge is the simulator's. It
+ * Judges a stir (a chaos test) by the invariants in resources/docs/internals/cluster.md. The receiver's judge is the simulator's. It
  * gets what the members have reported and what the inbox has accepted. Has no side effects.
  */
 import { ReceiverJudge, unsavedMs } from '../../../member/base/invariants/check-receiver.ts';
@@ -36,6 +36,7 @@ export function judgeStir(record: StirRecord): StirVerdict {
   const changes = changesOf(record);
   const faults = [...faultsOf(record), ...overloadsOf(record)];
   const violations: Violation[] = [...unexplainedDuplicates(record)];
+
   const judge = new ReceiverJudge(
     {
       faults,
@@ -47,22 +48,26 @@ export function judgeStir(record: StirRecord): StirVerdict {
     changes,
     () => [handler],
   );
+
   const accepted = record.deliveries
     .filter(({ topic }) => topic === stirTopic)
-    .map(({ member, at, ...event }) => requestOf(changes, member ?? '', at - record.startedAt, event));
-  const happenings = [
-    ...accepted.map((delivery) => ({ atMs: delivery.atMs, tell: () => judge.onDelivery(delivery) })),
+    .map(({ member, at, ...event }) => toDelivery(changes, member ?? '', at - record.startedAt, event));
+
+  const events = [
+    ...accepted.map((delivery) => ({ atMs: delivery.atMs, replay: () => judge.onDelivery(delivery) })),
     ...record.noticed.map((noticed) => {
       const { observation } = noticed;
       // An attempt is reported when it ends. What counts is what the member knew when it began.
       const atMs =
         observation.at - (observation.kind === 'handler-attempt' ? observation.durationMs : 0) - record.startedAt;
-      return { atMs, tell: () => observe(judge, { changes, faults }, noticed, atMs) };
+      return { atMs, replay: () => observe(judge, { changes, faults }, noticed, atMs) };
     }),
   ];
-  for (const { tell } of happenings.toSorted((a, b) => a.atMs - b.atMs)) tell();
+
+  for (const { replay } of events.toSorted((a, b) => a.atMs - b.atMs)) replay();
   judge.check();
   if (accepted.length === 0) violations.push({ invariant: 8, text: 'the inbox got no alert at all' });
+
   return {
     changes: changes.alerts.reduce((sum, { episodes }) => sum + episodes.length, 0),
     deliveries: accepted.length,
@@ -71,7 +76,7 @@ export function judgeStir(record: StirRecord): StirVerdict {
   };
 }
 
-/** Times count from the start of the stir. */
+/** The changes of level that the data has had, for the judge. Times count from the start of the stir. */
 function changesOf({ levels, startedAt }: StirRecord): Changes {
   const alerts = levels.map(({ host, changes }) => ({
     topic: stirTopic,
@@ -112,7 +117,7 @@ function overloadsOf({ noticed, startedAt }: StirRecord): readonly Fault[] {
   });
 }
 
-function requestOf(
+function toDelivery(
   changes: Changes,
   member: string,
   atMs: number,
@@ -131,8 +136,10 @@ function observe(
 ): void {
   judge.onObservation({ name: member }, observation, atMs);
   if (!('eventTime' in observation)) return;
-  const request = requestOf(changes, member, atMs, { ...observation, time: observation.eventTime });
+
+  const request = toDelivery(changes, member, atMs, { ...observation, time: observation.eventTime });
   if (observation.kind === 'handler-attempt') judge.onAttempt(request);
+
   // The lab can't see a member's disk. An event counts as stored unless the member crashed right after it got it.
   const isUnsaved = faults.some(
     (fault) => fault.kind === 'crash' && fault.member === member && Math.abs(fault.fromMs - atMs) < unsavedMs,
@@ -143,11 +150,12 @@ function observe(
 
 /** Invariant 7: every duplicate delivery is recorded with its cause. */
 function unexplainedDuplicates({ alerts, startedAt }: StirRecord): readonly Violation[] {
-  const own = alerts.filter(({ topic, at }) => topic === stirTopic && at >= startedAt);
+  const stirAlerts = alerts.filter(({ topic, at }) => topic === stirTopic && at >= startedAt);
   // A correction (rule D31) is a cause on record. The inbox can't tell its delivery from that of the event it repeats.
-  const isCorrected = (one: AlertRecord): boolean =>
-    own.some((other) => other !== one && other.event === one.event && other.at === one.at);
-  return own
+  const isCorrected = (alert: AlertRecord): boolean =>
+    stirAlerts.some((other) => other !== alert && other.event === alert.event && other.at === alert.at);
+
+  return stirAlerts
     .filter((alert) => alert.deliveries.length > 1 && alert.cause === null && !isCorrected(alert))
     .map(({ event, level, at }) => ({
       invariant: 7,

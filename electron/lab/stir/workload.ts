@@ -1,4 +1,4 @@
-/** The alerts of a stir: a task on every member, a topic that posts to the inbox, and the data that drives them. */
+/** The alerts of a stir (a chaos test): a task on every member, a topic that posts to the inbox, and the data that drives them. */
 import { getClusterTopics } from '../../../member/api/routes/cluster.ts';
 import { deleteTask } from '../../../member/api/routes/tasks.ts';
 import { deleteHandler, deleteTopic, listEvents } from '../../../member/api/routes/topics.ts';
@@ -39,25 +39,34 @@ export class StirWorkload {
     // A stir that was killed may have left its topic behind, with levels that this one would not begin with.
     const removed = await this.remove();
     if (!removed.ok) return removed;
+
     const handler = {
       id: stirHandler,
       kind: 'post',
       options: { url: `${inboxUrl(this.context.plan)}/t/${stirTopic}` },
     };
+
     const dbrps = [{ db: task, rp: 'autogen' }];
     for (const [index, { name, endpoint }] of this.members().entries()) {
-      const shared = index === 0 ? await defineMissingHandler(endpoint.api, stirTopic, handler) : ok(null);
-      const defined = shared.ok
-        ? await defineMissingTask(endpoint.api, { id: task, type: 'stream', dbrps, script, status: 'enabled' })
-        : shared;
+      // The members share their handlers.
+      const handled = index === 0 ? await defineMissingHandler(endpoint.api, stirTopic, handler) : ok(null);
+      if (!handled.ok) return err(`${name}: ${handled.error}`);
+
+      const defined = await defineMissingTask(endpoint.api, {
+        id: task,
+        type: 'stream',
+        dbrps,
+        script,
+        status: 'enabled',
+      });
       if (!defined.ok) return err(`${name}: ${defined.error}`);
     }
     return ok(undefined);
   }
 
   /** A member that is down, or whose write fails, misses these points, as it would with a real subscription. */
-  write(all: readonly HostLevels[], startedAt: number, now: number): void {
-    const lines = all.map(({ host, changes }) => {
+  write(hosts: readonly HostLevels[], startedAt: number, now: number): void {
+    const lines = hosts.map(({ host, changes }) => {
       const level = changes.findLast(({ afterMs }) => startedAt + afterMs <= now)?.level ?? 'OK';
       return `stir,host=${host} level=${levels.indexOf(level)}i ${now}000000\n`;
     });
@@ -70,10 +79,12 @@ export class StirWorkload {
   /** Invariants 2 and 3: no member still holds an event, and all agree on the members and on the topic's state. */
   async unsettled(): Promise<readonly Violation[]> {
     if (!membersAgree(this.context)) return [{ invariant: 3, text: 'the members do not all list each other as alive' }];
+
     const answers = await Promise.all(
       this.members().map(async ({ name, endpoint }) => ({ name, ...(await fetchTopicState(endpoint)) })),
     );
     const [first] = answers;
+
     return answers.flatMap(({ name, pending, state, error }): Violation[] => {
       if (error !== undefined) return [{ invariant: 3, text: `the topic state of ${name} is unknown: ${error}` }];
       if (pending > 0) return [{ invariant: 2, text: `${name} still has ${pending} events waiting` }];
@@ -85,12 +96,13 @@ export class StirWorkload {
   async remove(): Promise<Result<void, string>> {
     const members = this.members();
     const [first] = members;
-    const deletions = [
-      ...members.map((member) => ({ ...member, request: deleteTask(task) })),
-      ...(first === undefined
-        ? []
-        : [deleteHandler(stirTopic, stirHandler), deleteTopic(stirTopic)].map((request) => ({ ...first, request }))),
-    ];
+    const deletions = members.map((member) => ({ ...member, request: deleteTask(task) }));
+
+    if (first !== undefined) {
+      deletions.push({ ...first, request: deleteHandler(stirTopic, stirHandler) });
+      deletions.push({ ...first, request: deleteTopic(stirTopic) });
+    }
+
     for (const { name, endpoint, request } of deletions) {
       const deleted = await endpoint.api.send(request);
       if (deleted.ok || deleted.error.code === 'not-found') continue;

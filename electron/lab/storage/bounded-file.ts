@@ -34,8 +34,10 @@ export class BoundedFile {
       this.size += writeSync(descriptor, text);
       this.isFailing = false;
       if (this.size < this.limitBytes) return;
+
       this.close();
       if (!this.rotate()) return;
+
       this.open();
       onFull?.();
     });
@@ -65,6 +67,7 @@ export class BoundedFile {
     const descriptor = openSync(this.file, 'a+', 0o600);
     this.descriptor = descriptor;
     this.size = fstatSync(descriptor).size;
+
     // A crash or a full disk can leave a partial last line. End it with a line break, or the next line would be
     // appended to it and become unreadable too.
     const last = Buffer.from('\n');

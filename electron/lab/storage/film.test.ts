@@ -7,7 +7,7 @@ import { Film } from '../../../renderer/state/film.ts';
 import { StateStore } from '../../watch/state-store.ts';
 import type { HostState } from '../../contract/state.ts';
 import { aHost, aLab, aMember, anAlert, aStep, aView, memberName } from '../../contract/testing/states.ts';
-import { FaultBook } from '../faults/fault-book.ts';
+import { FaultRegistry } from '../faults/fault-registry.ts';
 import { LogFile } from '../processes/log-file.ts';
 import { readFilm } from './film.ts';
 import { Journal } from './journal.ts';
@@ -147,7 +147,7 @@ test("a film contains all members' log lines in order, without secrets", async (
 test.each([300_000, -300_000])('log lines keep their true times while a clock is %i ms ahead', async (aheadMs) => {
   const member = memberName(1);
   const file = join(dir, 'member.log');
-  const faults = new FaultBook();
+  const faults = new FaultRegistry();
   const live = [];
   const log = new LogFile({
     file,

@@ -1,5 +1,6 @@
 /**
- * Reads up to an hour from a lab's journal and its members' logs, in the format defined in contract/film.ts.
+ * Reads a film: the states, observations and log lines with which the page replays up to an hour of a lab's past. It
+ * comes from the journal and the members' logs, in the format of contract/film.ts.
  */
 import { withDifference } from '../../contract/difference.ts';
 import { filmLine, filmMs, type FilmEntry } from '../../contract/film.ts';
@@ -41,14 +42,16 @@ export function followFilm(
 ): () => void {
   const logs = members.map(({ name }) => ({ member: name, file: labFiles.memberLog(dir, name) }));
   /** New lines that arrive while the film is still loading. */
-  const now: string[] = [];
+  const pending: string[] = [];
   let isRead = false;
   let isFollowed = true;
-  const add = (line: string): void => (isRead ? listener(line) : void now.push(line));
+  const add = (line: string): void => (isRead ? listener(line) : void pending.push(line));
+
   const onJournal = (line: string): void => {
     const part = filmPart(line);
     if (part !== null) add(part);
   };
+
   const onLog = (line: LogLine): void => add(logEntry(line));
   listener(filmLine({ at: Date.now(), kind: 'past' }));
   const earliest = Date.now() - filmMs;
@@ -58,10 +61,12 @@ export function followFilm(
   });
   listeners.journal.add(onJournal);
   listeners.log.add(onLog);
+
   void read.then(() => {
     isRead = true;
-    if (isFollowed) listener(`${now.join('')}${filmLine({ at: Date.now(), kind: 'now' })}`);
+    if (isFollowed) listener(`${pending.join('')}${filmLine({ at: Date.now(), kind: 'now' })}`);
   });
+
   return () => {
     isFollowed = false;
     listeners.journal.delete(onJournal);
@@ -74,14 +79,14 @@ const chunkLength = 256 * 1024;
  * Matches the journal lines that belong in the film. Excludes observations about incoming data, which make
  * up most of what busy members report.
  */
-const shown = /^\{"at":(\d+),"kind":"(state|change|observation)"(?!.*"kind":"data-received")/;
+const filmedLine = /^\{"at":(\d+),"kind":"(state|change|observation)"(?!.*"kind":"data-received")/;
 /** Nearly all lines of a quiet lab. They explain nothing about a later moment, once its state is known. */
 const routine = /"kind":"(?:change|probe-started|probe-acked|data-received|topics-synced)"/;
 const mostContextLines = 1_000;
 
 /** The journal line as it appears in the film, with secrets removed. Null if it does not belong there. */
 function filmPart(journalLine: string): string | null {
-  return shown.test(journalLine) ? textWithoutSecrets(journalLine) : null;
+  return filmedLine.test(journalLine) ? textWithoutSecrets(journalLine) : null;
 }
 
 /**
@@ -137,7 +142,7 @@ async function readJournalTail(parts: readonly (OpenedFile | null)[], span: Film
   await eachLineFromEnd(parts, (line) => {
     if (hasState && routine.test(line)) return true;
 
-    const [, time, kind] = shown.exec(line) ?? [];
+    const [, time, kind] = filmedLine.exec(line) ?? [];
     if (time === undefined) return true;
 
     const at = Number(time);
@@ -150,7 +155,7 @@ async function readJournalTail(parts: readonly (OpenedFile | null)[], span: Film
       if (needsContext && !routine.test(line)) context.push(line);
     } else if (!hasState) {
       replayed.push(line);
-      hasState = kind === 'state' && entryOf(line) !== null;
+      hasState = kind === 'state' && parseEntry(line) !== null;
     }
     return needsContext || !hasState;
   });
@@ -162,7 +167,7 @@ function replayState(lines: readonly string[]): HostState | null {
   let state: HostState | null = null;
 
   for (const line of lines) {
-    const entry = entryOf(line);
+    const entry = parseEntry(line);
     if (entry?.kind === 'state') state = entry.state;
     // The cast is safe: a `change` entry is a diff between two host states, so applying it yields a `HostState`.
     if (entry?.kind === 'change' && state !== null) state = withDifference(state, entry.change) as unknown as HostState;
@@ -187,7 +192,7 @@ async function readLogTail(parts: readonly (OpenedFile | null)[], span: FilmSpan
 }
 
 /** Returns null for a partial line, which can be left behind if the host is killed. */
-function entryOf(line: string): FilmEntry | null {
+function parseEntry(line: string): FilmEntry | null {
   try {
     return JSON.parse(line) as FilmEntry;
   } catch {

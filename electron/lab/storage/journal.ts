@@ -101,10 +101,12 @@ export class Journal {
       this.timer = null;
       this.writeState(store.state);
     };
+
     writeNow();
     const unfollow = store.watch(() => {
       this.timer ??= setTimeout(writeNow, stateEveryMs);
     });
+
     this.unfollow = () => {
       unfollow();
       if (this.timer === null) return;

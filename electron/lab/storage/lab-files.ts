@@ -48,6 +48,7 @@ export function controlAddress(dir: string): string {
 export async function foreignFolder(dir: string): Promise<string | null> {
   const ownUser = process.geteuid?.();
   if (ownUser === undefined) return null;
+
   for (const path of [dir, labFiles.plan(dir), labFiles.control(dir)]) {
     const owner: number | null = await stat(path).then(
       ({ uid }) => uid,
@@ -65,17 +66,21 @@ export async function foreignFolder(dir: string): Promise<string | null> {
 export async function readPlan(dir: string): Promise<Result<Plan | null, string>> {
   const foreign = await foreignFolder(dir);
   if (foreign !== null) return err(foreign);
+
   const file = labFiles.plan(dir);
   const json = savedJson(file, 'plan');
   if (!json.ok)
     return err(`${json.error.message}${json.error.kind === 'damaged' ? '; delete it to plan this lab again' : ''}`);
   if (json.value === undefined) return ok(null);
+
   // A running lab appends to these two files, so it must not start on newer ones.
   const newer =
     (await newerLines(labFiles.journal(dir), 'journal')) ?? (await newerLines(labFiles.inbox(dir), 'inbox'));
   if (newer !== undefined) return err(newer);
+
   const plan = storedPlanSchema.safeParse(json.value);
   if (plan.success) return ok({ ...plan.data, dir });
+
   const [issue] = plan.error.issues;
   return err(
     `${file}: ${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'is not a plan'}; delete it to plan this lab again`,
@@ -117,5 +122,6 @@ function isBelow(home: string, dir: string): boolean {
 export function labName(members: number, weekday: number): string {
   const shapes = ['', 'dot', 'pair', 'triangle', 'square', 'pentagon', 'hexagon'];
   const days = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
-  return `${shapes[members] ?? `ring-${members}`}-${days[weekday] ?? 'day'}`;
+  const shape = shapes[members] ?? `ring-${members}`;
+  return `${shape}-${days[weekday] ?? 'day'}`;
 }

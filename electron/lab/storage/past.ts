@@ -14,7 +14,7 @@ import type {
   ScenarioResult,
 } from '../../contract/state.ts';
 import { migrateAlertRecord } from '../../watch/alert-log.ts';
-import { FaultBook, type ProcessFault } from '../faults/fault-book.ts';
+import { FaultRegistry, type ProcessFault } from '../faults/fault-registry.ts';
 import type { JournalEntry } from './journal.ts';
 import { eachLine, openPart } from './read-lines.ts';
 import { emptyMember } from '../lab-context.ts';
@@ -47,22 +47,19 @@ export async function readPast(journal: string): Promise<Past> {
   const scenarios = new Map<string, ScenarioResult>();
   let marks: Mark[] = [];
   let entries: Dated[] = [];
+
   const take = (line: string): void => {
     const entry = wanted.test(line) ? read(line) : null;
     if (entry === null) return;
+
     if (entry.kind === 'scenario') scenarios.set(entry.name, entry.result);
     else if (entry.kind === 'mark') marks = withMark(marks, entry.mark);
-    else if (entry.kind === 'alert') {
-      // Keep the record with more deliveries. After a restart, earlier versions of the app wrote the same alert again
-      // with some deliveries missing.
-      const known = alerts.get(entry.alert.key)?.deliveries.length ?? 0;
-      if (known > entry.alert.deliveries.length) return;
-      // Delete the old entry first, so that the map stays sorted by the time of the last change.
-      alerts.delete(entry.alert.key);
-      alerts.set(entry.alert.key, entry.alert);
-      if (alerts.size > keptAlerts) alerts.delete(alerts.keys().next().value ?? '');
-    } else if (entries.push(entry) >= 2 * keptChanges) entries = entries.slice(-keptChanges);
+    else if (entry.kind === 'alert') keepAlert(alerts, entry.alert);
+    else entries.push(entry);
+
+    if (entries.length >= 2 * keptChanges) entries = entries.slice(-keptChanges);
   };
+
   for (const file of [`${journal}.1`, journal].map(openPart)) await eachLine(file, take);
   return {
     alerts: Array.from(alerts.values(), migrateAlertRecord).toSorted(newestFirst),
@@ -70,6 +67,17 @@ export async function readPast(journal: string): Promise<Past> {
     scenarios,
     marks,
   };
+}
+
+/** `alerts` holds the newest records by their key, sorted by the time of their last change. */
+function keepAlert(alerts: Map<string, AlertRecord>, alert: AlertRecord): void {
+  // After a restart, earlier versions of the app wrote the same alert again with some deliveries missing.
+  const deliveriesBefore = alerts.get(alert.key)?.deliveries.length ?? 0;
+  if (deliveriesBefore > alert.deliveries.length) return;
+
+  alerts.delete(alert.key);
+  alerts.set(alert.key, alert);
+  if (alerts.size > keptAlerts) alerts.delete(alerts.keys().next().value ?? '');
 }
 
 /**
@@ -106,7 +114,7 @@ class Replay {
   readonly changes: PastChange[] = [];
   private readonly nameOf: (memberId: string) => string;
   private readonly members = new Map<string, LabMember>();
-  private faults = new FaultBook();
+  private faults = new FaultRegistry();
   private inboxFaults: readonly ActiveFault[] = [];
   private shownFaults = '[]';
 
@@ -149,9 +157,9 @@ class Replay {
   }
 
   private show(at: number, name: string, next: (member: LabMember) => LabMember): void {
-    const known = this.members.get(name) ?? emptyMember({ name, api: 0, rpc: 0, gossip: 0 }, '');
-    const value = next(known);
-    if (value === known) return;
+    const before = this.members.get(name) ?? emptyMember({ name, api: 0, rpc: 0, gossip: 0 }, '');
+    const value = next(before);
+    if (value === before) return;
     this.members.set(name, value);
     this.add(at, { part: 'member', value });
   }
@@ -167,7 +175,7 @@ class Replay {
   private clear(at: number): void {
     for (const name of this.members.keys()) this.add(at, { part: 'member-gone', name });
     this.members.clear();
-    this.faults = new FaultBook();
+    this.faults = new FaultRegistry();
     this.inboxFaults = [];
     this.showFaults(at);
   }
@@ -179,6 +187,7 @@ class Replay {
       change.part === 'member' &&
       last.change.value.name === change.value.name &&
       at - last.at < repeatMs;
+
     if (isRepeated) this.changes.pop();
     this.changes.push({ at, change });
   }

@@ -21,8 +21,10 @@ export function openPart(file: string): OpenedFile | null {
 /** Calls `take` with each complete line, then closes the file. An unfinished last line is left out. */
 export async function eachLine(file: OpenedFile | null, take: (line: string) => void): Promise<void> {
   if (file === null) return;
+
   const { descriptor: fd, size } = file;
   if (size === 0) return closeSync(fd);
+
   let rest = '';
   for await (const chunk of createReadStream('', {
     fd,

@@ -23,8 +23,9 @@ async function checkPorts({ plan, store }: Lab): Promise<Check[]> {
     store.state.members.some((member) => member.name === name && member.process === 'running'),
   );
   const wanted = [...running.flatMap(({ gossip, rpc, api }) => [gossip, rpc, api]), plan.inboxPort];
-  const silent: number[] = [];
-  await Promise.all(wanted.map(async (port) => (await answers(port)) || silent.push(port)));
+
+  const answered = await Promise.all(wanted.map(answers));
+  const silent = wanted.filter((_, index) => !answered[index]);
   const text =
     silent.length === 0
       ? `${wanted.length} of ${wanted.length} responding`
@@ -39,6 +40,7 @@ function answers(port: number): Promise<boolean> {
       socket.destroy();
       resolve(isThere);
     };
+
     socket.setTimeout(answerMs, () => done(false));
     socket.once('connect', () => done(true));
     socket.once('error', () => done(false));
@@ -59,15 +61,18 @@ function busyPorts({ plan }: Lab): Check[] {
  */
 async function checkLeftovers({ programs }: Lab): Promise<Check[]> {
   if (process.platform === 'win32') return [];
+
   const list = await new Promise<string>((resolve) => {
     execFile('ps', ['-axo', 'pid=,ppid=,args='], { timeout: 3_000, maxBuffer: 16 << 20 }, (_error, output) =>
       resolve(output),
     );
   });
+
   const pids = list.split('\n').flatMap((line) => {
     const [, pid, parent, command = ''] = /^\s*(\d+)\s+(\d+)\s+(.*)/.exec(line) ?? [];
     return parent === '1' && isLabMember(command, programs.kapacitord) ? [pid] : [];
   });
+
   const text = pids.length === 0 ? 'none from earlier labs' : `still running: pid ${pids.join(', ')}`;
   return [{ name: 'Leftover processes', isFine: pids.length === 0, text }];
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { secretRemover, secretsIn } from './report.ts';
+import { secretRemover, readSecrets } from './report.ts';
 
 test('finds secrets in configurations and in JSON, and removes them however they are written', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'report-'));
@@ -10,7 +10,7 @@ test('finds secrets in configurations and in JSON, and removes them however they
   const [toml, json] = [join(dir, 'kapacitor.conf'), join(dir, 'control.json')];
   writeFileSync(toml, '[smtp]\npassword = "a \\"b\\" c/d"\n[[influxdb]]\nurls = ["http://joe:p%40ss1@h:8086"]\n');
   writeFileSync(json, JSON.stringify({ pid: 1, token: 'xyz-0123' }));
-  const remove = secretRemover(await secretsIn([toml, json, join(dir, 'missing')]));
+  const remove = secretRemover(await readSecrets([toml, json, join(dir, 'missing')]));
   expect(remove('login a "b" c/d failed; http://x/?q=p%40ss1 or p@ss1; xyz-0123')).toBe(
     'login removed failed; http://x/?q=removed or removed; removed',
   );

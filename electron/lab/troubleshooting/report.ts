@@ -6,67 +6,55 @@ import type { HostState } from '../../contract/state.ts';
 import { cleanText } from '../../deploy/secrets.ts';
 
 export function reportText(state: HostState, facts: TroubleFacts, now: Date): string {
-  const { lab, members, processes, faults, topics, data, commands } = state;
-  const { plan } = lab;
-  const section = (title: string, lines: readonly string[]): string =>
-    [title, ...(lines.length === 0 ? ['none'] : lines).map((line) => `  ${line.replaceAll('\n', '\n    ')}`), ''].join(
-      '\n',
-    );
-  const time = (at: number): string => new Date(at).toISOString();
+  const { lab, members, processes, faults, topics, commands } = state;
+  const sections = {
+    Versions: facts.versions.map(({ name, version }) => `${name}: ${version}`),
+    Lab: labLines(lab, state.data),
+    Processes: processes.map(processLine),
+    Members: members.map(memberLine),
+    'Active faults': faults.map(({ kind, members: names }) => `${kind} ${names.join(' ')}`),
+    Topics: topics.map(({ topic, level, pending }) => `${topic}: ${level}, ${pending} pending`),
+    Checks: facts.checks.map(({ name, isFine, text }) => `${isFine ? 'fine   ' : 'PROBLEM'} ${name}: ${text}`),
+    Queues: facts.queues.map(
+      ({ name, value, limit, unit }) => `${name}: ${value} of ${limit}${unit === 'bytes' ? ' bytes' : ''}`,
+    ),
+    'Recent errors and exits': facts.events.map(({ at, name, text }) => `${time(at)} ${name}: ${text}`),
+    'Recent commands': commands.slice(-50).map(({ at, line, outcome }) => `${time(at)} ${outcome}: ${line}`),
+  };
+
   return [
     `Kapacitor Lab report, ${now.toISOString()}`,
     'Secrets were removed. Please review this report before you share it.',
     '',
-    section(
-      'Versions',
-      facts.versions.map(({ name, version }) => `${name}: ${version}`),
-    ),
-    section('Lab', [
-      `${plan.name}, ${lab.status}, ${plan.members.length} members, redundancy ${plan.redundancy}, delay per member ${plan.delayPerMemberMs} ms`,
-      `data: ${data.kind}, ${data.state}, ${data.pointsPerSecond} points/s`,
-      ...(lab.error === null ? [] : [`error: ${lab.error.message}`]),
-    ]),
-    section(
-      'Processes',
-      processes.map(({ name, pid, state: process, since, cpu, memoryBytes }) => {
-        const load = `${cpu === null ? '?' : (cpu * 100).toFixed(1)} % CPU, ${memoryBytes === null ? '?' : Math.round(memoryBytes / (1 << 20))} MB`;
-        return `${name}: ${process} since ${time(since)}, pid ${pid ?? 'none'}, ${load}`;
-      }),
-    ),
-    section(
-      'Members',
-      members.map(({ name, id, clusterState, gossip, rpc, views }) => {
-        const believes = views.map(({ member, status }) => `${member} ${status}`).join(', ');
-        return `${name} (${id ?? 'no ID'}): ${clusterState ?? 'unknown'}, gossip ${gossip}, RPC ${rpc}; believes: ${believes}`;
-      }),
-    ),
-    section(
-      'Active faults',
-      faults.map(({ kind, members: names }) => `${kind} ${names.join(' ')}`),
-    ),
-    section(
-      'Topics',
-      topics.map(({ topic, level, pending }) => `${topic}: ${level}, ${pending} pending`),
-    ),
-    section(
-      'Checks',
-      facts.checks.map(({ name, isFine, text }) => `${isFine ? 'fine   ' : 'PROBLEM'} ${name}: ${text}`),
-    ),
-    section(
-      'Queues',
-      facts.queues.map(
-        ({ name, value, limit, unit }) => `${name}: ${value} of ${limit}${unit === 'bytes' ? ' bytes' : ''}`,
-      ),
-    ),
-    section(
-      'Recent errors and exits',
-      facts.events.map(({ at, name, text }) => `${time(at)} ${name}: ${text}`),
-    ),
-    section(
-      'Recent commands',
-      commands.slice(-50).map(({ at, line, outcome }) => `${time(at)} ${outcome}: ${line}`),
-    ),
+    ...Object.entries(sections).map(([title, lines]) => sectionText(title, lines)),
   ].join('\n');
+}
+
+const time = (at: number): string => new Date(at).toISOString();
+
+function sectionText(title: string, lines: readonly string[]): string {
+  const shown = lines.length === 0 ? ['none'] : lines;
+  const indented = shown.map((line) => `  ${line.replaceAll('\n', '\n    ')}`);
+  return [title, ...indented, ''].join('\n');
+}
+
+function labLines({ plan, status, error }: HostState['lab'], data: HostState['data']): readonly string[] {
+  const lines = [
+    `${plan.name}, ${status}, ${plan.members.length} members, redundancy ${plan.redundancy}, delay per member ${plan.delayPerMemberMs} ms`,
+    `data: ${data.kind}, ${data.state}, ${data.pointsPerSecond} points/s`,
+  ];
+  return error === null ? lines : [...lines, `error: ${error.message}`];
+}
+
+function processLine({ name, pid, state, since, cpu, memoryBytes }: HostState['processes'][number]): string {
+  const percent = cpu === null ? '?' : (cpu * 100).toFixed(1);
+  const megabytes = memoryBytes === null ? '?' : Math.round(memoryBytes / (1 << 20));
+  return `${name}: ${state} since ${time(since)}, pid ${pid ?? 'none'}, ${percent} % CPU, ${megabytes} MB`;
+}
+
+function memberLine({ name, id, clusterState, gossip, rpc, views }: HostState['members'][number]): string {
+  const believes = views.map(({ member, status }) => `${member} ${status}`).join(', ');
+  return `${name} (${id ?? 'no ID'}): ${clusterState ?? 'unknown'}, gossip ${gossip}, RPC ${rpc}; believes: ${believes}`;
 }
 
 const secretValue = new RegExp(String.raw`(${secretNames})"?\s*[:=]\s*"((?:[^"\\]|\\.)+)"`, 'gi');
@@ -88,7 +76,7 @@ export function secretRemover(secrets: readonly string[]): (text: string) => str
 }
 
 /** Returns all secret values found in these TOML and JSON files. */
-export async function secretsIn(files: readonly string[]): Promise<readonly string[]> {
+export async function readSecrets(files: readonly string[]): Promise<readonly string[]> {
   const texts = await Promise.all(files.map((file) => readFile(file, 'utf8').catch(() => '')));
   return texts.flatMap((text) => [
     ...Array.from(text.matchAll(secretValue), ([, , value = '']) => value),
@@ -107,6 +95,7 @@ function spellings(secret: string): string[] {
       return secret;
     }
   };
+
   const plain = read(() => JSON.parse(`"${secret}"`));
   return [secret, plain, read(() => decodeURIComponent(secret)), encodeURIComponent(plain)];
 }

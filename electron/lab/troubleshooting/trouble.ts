@@ -2,6 +2,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { release } from 'node:os';
 import { pingPath } from '../../../member/api/paths.ts';
+import type { PastChange } from '../../contract/notices.ts';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import { readDefinitions } from '../../deploy/server/definitions.ts';
 import { retryingClient } from '../../watch/api-transport.ts';
@@ -13,7 +14,7 @@ import { labFiles } from '../storage/lab-files.ts';
 import type { Lab } from '../lab.ts';
 import { keptLines } from '../processes/log-file.ts';
 import { checkLab } from './checks.ts';
-import { reportText, secretRemover, secretsIn } from './report.ts';
+import { reportText, secretRemover, readSecrets } from './report.ts';
 
 type Event = TroubleFacts['events'][number];
 
@@ -23,13 +24,14 @@ export async function readTrouble(lab: Lab): Promise<TroubleFacts> {
   const startedAt = performance.now();
   const [checks, events, journalBytes, versions] = await Promise.all([
     checkLab(lab),
-    lastEvents(lab),
+    readLastEvents(lab),
     stat(labFiles.journal(lab.plan.dir)).then(
       ({ size }) => size,
       () => 0,
     ),
-    versionsOf(lab),
+    fetchVersions(lab),
   ]);
+
   const data = lab.running?.data.waiting ?? { value: 0, limit: 0 };
   const lines = logLines(lab);
   return {
@@ -47,35 +49,47 @@ export async function readTrouble(lab: Lab): Promise<TroubleFacts> {
 }
 
 /** Errors that members logged, commands that failed, and processes that exited or restarted. */
-async function lastEvents(lab: Lab): Promise<Event[]> {
+async function readLastEvents(lab: Lab): Promise<Event[]> {
   const { changes } = await lab.activity.past();
-  const states = new Map<string, string>();
-  const exits: Event[] = [];
-  const exited = new Set<string>();
-  for (const { at, change } of changes) {
-    if (change.part === 'member-gone') states.delete(change.name);
-    if (change.part !== 'member') continue;
-    const { name, process, reason, byFault } = change.value;
-    const before = states.get(name);
-    states.set(name, process);
-    if (process === before || before === undefined || process === 'starting' || process === 'frozen') continue;
-    // A start is news only after a crash or a failure.
-    if (process === 'running' && (before !== 'starting' || !exited.delete(name))) continue;
-    if (process !== 'running' && process !== 'stopped') exited.add(name);
-    const text = process === 'running' ? 'started' : (reason ?? (byFault ? `${process}, as requested` : process));
-    exits.push({ at, name, kind: process === 'running' ? 'start' : 'exit', text });
-  }
+  const exits = exitsAndRestarts(changes);
   const commands = lab.store.state.commands.flatMap(({ at, line, error }): Event[] =>
     error === null ? [] : [{ at, name: 'host', kind: 'error', text: `${line}\n${error}` }],
   );
   const logged = logLines(lab).flatMap(({ at, member, text }): Event[] =>
     logLevel(text) === 'error' ? [{ at, name: member, kind: 'error', text }] : [],
   );
-  const remove = await removerFor(lab);
+  const remove = await buildSecretRemover(lab);
+
   return [...exits, ...commands, ...logged]
     .toSorted((a, b) => b.at - a.at)
     .slice(0, shownEvents)
     .map((event) => ({ ...event, text: remove(event.text) }));
+}
+
+function exitsAndRestarts(changes: readonly PastChange[]): readonly Event[] {
+  const events: Event[] = [];
+  const states = new Map<string, string>();
+  // The members that have crashed or failed, and have not been started since.
+  const broken = new Set<string>();
+
+  for (const { at, change } of changes) {
+    if (change.part === 'member-gone') states.delete(change.name);
+    if (change.part !== 'member') continue;
+
+    const { name, process, reason, byFault } = change.value;
+    const before = states.get(name);
+    states.set(name, process);
+    if (process === before || before === undefined || process === 'starting' || process === 'frozen') continue;
+
+    if (process !== 'running') {
+      if (process !== 'stopped') broken.add(name);
+      events.push({ at, name, kind: 'exit', text: reason ?? (byFault ? `${process}, as requested` : process) });
+    } else if (before === 'starting' && broken.has(name)) {
+      broken.delete(name);
+      events.push({ at, name, kind: 'start', text: 'started' });
+    }
+  }
+  return events;
 }
 
 function logLines(lab: Lab): readonly { readonly at: number; readonly member: string; readonly text: string }[] {
@@ -84,7 +98,7 @@ function logLines(lab: Lab): readonly { readonly at: number; readonly member: st
   );
 }
 
-async function versionsOf(lab: Lab): Promise<TroubleFacts['versions']> {
+async function fetchVersions(lab: Lab): Promise<TroubleFacts['versions']> {
   const members = lab.plan.members.map(async (member) => {
     const answer = await endpointOf(lab.plan, member).request(pingPath, { timeoutMs: 1_000 });
     const version = answer.ok ? answer.value.headers['x-kapacitor-version'] : undefined;
@@ -99,7 +113,7 @@ async function versionsOf(lab: Lab): Promise<TroubleFacts['versions']> {
 }
 
 export async function writeReport(lab: Lab): Promise<string> {
-  const [facts, remove] = await Promise.all([readTrouble(lab), removerFor(lab)]);
+  const [facts, remove] = await Promise.all([readTrouble(lab), buildSecretRemover(lab)]);
   return remove(reportText(lab.store.state, facts, new Date()));
 }
 
@@ -108,22 +122,23 @@ export async function writeReport(lab: Lab): Promise<string> {
  * members' definitions. An unresponsive member's handlers can't be read, so secrets in those handlers are removed only
  * if they are recognizable by their form.
  */
-async function removerFor(lab: Lab): Promise<(text: string) => string> {
+async function buildSecretRemover(lab: Lab): Promise<(text: string) => string> {
   const { plan } = lab;
   const folders = (await readdir(plan.dir, { withFileTypes: true })).filter((entry) => entry.isDirectory());
-  const inFiles = await secretsIn([
+  const inFiles = await readSecrets([
     labFiles.plan(plan.dir),
     labFiles.control(plan.dir),
     ...folders.map(({ name }) => labFiles.memberConfig(plan.dir, name)),
   ]);
+
   const members = plan.members.filter(({ name }) =>
     lab.store.state.members.some((member) => member.name === name && member.process === 'running'),
   );
-  const inDefinitions = await Promise.all(members.map((member) => secretsOf(ownerUrl(plan, member.api))));
+  const inDefinitions = await Promise.all(members.map((member) => fetchSecrets(ownerUrl(plan, member.api))));
   return secretRemover([...inFiles, ...inDefinitions.flat()]);
 }
 
-async function secretsOf(url: string): Promise<readonly string[]> {
+async function fetchSecrets(url: string): Promise<readonly string[]> {
   const api = retryingClient(url);
   const definitions = api.ok ? await readDefinitions(api.value, new AbortController().signal) : api;
   return definitions.ok ? withoutSecrets(definitions.value).secrets : [];

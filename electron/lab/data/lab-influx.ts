@@ -12,12 +12,12 @@ import type { Sent } from './write-queue.ts';
 
 const activeWithinMs = 5_000;
 
-export class OwnInflux {
+export class LabInflux {
   readonly name = 'influxd';
   readonly #url: string;
   readonly #context: LabContext;
   readonly #post: (write: TimedLines) => Promise<Sent>;
-  /** The places that exist, and to which the members have subscribed. */
+  /** The retention policies that exist, and to which the members have subscribed. */
   readonly #ready = new Set<string>();
 
   constructor(url: string, context: LabContext, post: (write: TimedLines) => Promise<Sent>) {
@@ -30,18 +30,22 @@ export class OwnInflux {
     const key = JSON.stringify([write.db, write.rp]);
     if (this.#ready.has(key)) {
       const sent = await this.#post(write);
-      // Somebody may have dropped the place since.
+      // Somebody may have dropped the database since.
       if (!sent.ok || !/(database|retention policy) not found/.test(sent.value.body)) return sent;
     }
+
     const created = await createPlace(this.#url, write);
-    const subscribed = created.ok ? await this.#subscribe(write) : created;
+    if (!created.ok) return created;
+
+    const subscribed = await this.#subscribe(write);
     if (!subscribed.ok) return subscribed;
+
     this.#ready.add(key);
     return this.#post(write);
   };
 
   async defaultPolicy(db: string): Promise<Result<string, string>> {
-    const policies = await policiesOf(this.#url, db);
+    const policies = await fetchPolicies(this.#url, db);
     return policies.ok ? ok(policies.value.find(({ isDefault }) => isDefault)?.name ?? 'autogen') : policies;
   }
 
@@ -55,37 +59,58 @@ export class OwnInflux {
       timeoutMs: 120_000,
       signal,
     });
+
     // A database that is dropped and created again has no subscriptions.
     if (/\bdrop\b/i.test(form.get('q') ?? '')) this.#ready.clear();
     return answer;
   }
 
+  /** Gives every member a subscription to this retention policy, and waits until InfluxDB has started them. */
   async #subscribe({ db, rp }: TimedLines): Promise<Result<void, string>> {
+    const unreached = await this.#askMembersToSubscribe();
+
+    const listed = await listSubscriptions(this.#url);
+    if (!listed.ok) return listed;
+
+    const subscriptionsTo = (place: Pick<TimedLines, 'db' | 'rp'>) =>
+      listed.value.filter(({ database, retentionPolicy }) => database === place.db && retentionPolicy === place.rp);
+    const wanted = subscriptionsTo({ db, rp });
+
+    // A frozen member can't subscribe now, so it gets a copy of its subscription to the sample data.
+    for (const model of subscriptionsTo(samplePlace)) {
+      if (!unreached.includes(model.destinations.join()) || wanted.some(({ name }) => name === model.name)) continue;
+
+      const copy = { ...model, database: db, retentionPolicy: rp };
+      const created = await askInflux(this.#url, createStatement(copy));
+      if (!created.ok && !created.error.includes('already exists')) return created;
+      wanted.push(copy);
+    }
+
+    await this.#awaitActive(wanted.map(sentKey));
+    return ok(undefined);
+  }
+
+  /** Returns the addresses of the members that have not answered. */
+  async #askMembersToSubscribe(): Promise<readonly string[]> {
     const { plan } = this.#context;
     const synced = new Set<string>();
+
     for (const member of runningMembers(this.#context)) {
       const answer = await clientOf(plan, member).send(syncSubscriptions);
       if (answer.ok) synced.add(member.name);
     }
-    const listed = await listSubscriptions(this.#url);
-    if (!listed.ok) return listed;
-    const at = (place: Pick<TimedLines, 'db' | 'rp'>) =>
-      listed.value.filter((one) => one.database === place.db && one.retentionPolicy === place.rp);
-    const [wanted, absent] = [at({ db, rp }), plan.members.filter(({ name }) => !synced.has(name)).map(apiOf)];
-    // A frozen member can't subscribe now, so it gets a copy of its subscription to the sample data.
-    for (const model of at(samplePlace)) {
-      if (!absent.includes(model.destinations.join()) || wanted.some(({ name }) => name === model.name)) continue;
-      const copy = { ...model, database: db, retentionPolicy: rp };
-      const made = await askInflux(this.#url, createStatement(copy));
-      if (!made.ok && !made.error.includes('already exists')) return made;
-      wanted.push(copy);
-    }
-    // InfluxDB starts a subscription a moment after it has confirmed it. From then on, its statistics list it.
-    for (const limit = performance.now() + activeWithinMs; performance.now() < limit; await pause(20)) {
+    return plan.members.filter(({ name }) => !synced.has(name)).map(apiOf);
+  }
+
+  /** InfluxDB starts a subscription a moment after it has confirmed it. From then on, its statistics list it. */
+  async #awaitActive(keys: readonly string[]): Promise<void> {
+    const deadline = performance.now() + activeWithinMs;
+
+    while (performance.now() < deadline) {
       const active = await fetchSentCounts(this.#url);
-      if (wanted.every((one) => active.has(sentKey(one)))) break;
+      if (keys.every((key) => active.has(key))) return;
+      await pause(20);
     }
-    return ok(undefined);
   }
 }
 
@@ -95,14 +120,17 @@ export async function createPlace(
   { db, rp }: Pick<TimedLines, 'db' | 'rp'>,
 ): Promise<Result<unknown, string>> {
   const created = await askInflux(url, `CREATE DATABASE ${quoteName(db)}`);
-  const policies = created.ok ? await policiesOf(url, db) : created;
+  if (!created.ok) return created;
+
+  const policies = await fetchPolicies(url, db);
   if (!policies.ok || policies.value.some(({ name }) => name === rp)) return policies;
   return askInflux(url, `CREATE RETENTION POLICY ${quoteName(rp)} ON ${quoteName(db)} DURATION INF REPLICATION 1`);
 }
 
-async function policiesOf(url: string, db: string) {
+async function fetchPolicies(url: string, db: string) {
   const shown = await askInflux(url, `SHOW RETENTION POLICIES ON ${quoteName(db)}`);
   if (!shown.ok) return shown.error.includes('database not found') ? ok([]) : err(shown.error);
+
   return ok(
     shown.value.flatMap(({ columns, values }) =>
       values.map((row) => ({ name: String(row[0]), isDefault: row[columns.indexOf('default')] === true })),

@@ -19,7 +19,7 @@ import { portsOf } from './plan.ts';
 
 const entry = z.object({ pid: z.number().int(), dir: z.string(), ports: z.array(z.number().int()) });
 
-function bookFolder(): string {
+function registryFolder(): string {
   return join(homedir(), '.kapacitor-lab', 'port-book');
 }
 
@@ -29,7 +29,7 @@ function bookFolder(): string {
  */
 export function reservePorts(dir: string, ports: readonly number[]): Result<void, string> {
   try {
-    mkdirSync(bookFolder(), { recursive: true, mode: 0o700 });
+    mkdirSync(registryFolder(), { recursive: true, mode: 0o700 });
     writeFileSync(fileOf(dir), JSON.stringify({ pid: process.pid, dir, ports }), { mode: 0o600 });
     return ok(undefined);
   } catch (error) {
@@ -47,10 +47,11 @@ export function releasePorts(dir: string): void {
  */
 export function reservedPorts(dir: string): ReadonlyMap<number, string> {
   const reserved = new Map<number, string>();
-  for (const file of pathsIn(bookFolder())) {
-    const found = read(file);
-    if (found === null || !isAlive(found.pid)) rmSync(file, { force: true });
-    else if (found.dir !== dir) for (const port of found.ports) reserved.set(port, `the lab in ${found.dir}`);
+  for (const file of pathsIn(registryFolder())) {
+    const reservation = read(file);
+    if (reservation === null || !isAlive(reservation.pid)) rmSync(file, { force: true });
+    else if (reservation.dir !== dir)
+      for (const port of reservation.ports) reserved.set(port, `the lab in ${reservation.dir}`);
   }
   return reserved;
 }
@@ -68,7 +69,7 @@ export async function savedPorts(dir: string): Promise<readonly number[]> {
 
 function fileOf(dir: string): string {
   const key = createHash('sha256').update(dir).digest('hex').slice(0, 16);
-  return join(bookFolder(), `${key}.json`);
+  return join(registryFolder(), `${key}.json`);
 }
 
 function pathsIn(folder: string): string[] {

@@ -20,14 +20,14 @@ export type Undo =
   | { readonly kind: 'inbox'; readonly previous: InboxFaults }
   | { readonly kind: 'links'; readonly links: readonly { from: string; to: string; previous: LinkSettings | null }[] };
 
-export class FaultBook {
+export class FaultRegistry {
   private readonly links = new Map<string, { settings: LinkSettings; since: number }>();
   private readonly processes = new Map<string, { fault: ProcessFault; since: number }>();
   /** Wrong clocks and missing data, by their ID. */
   private readonly members = new Map<string, ActiveFault>();
   private readonly clocks = new Map<string, readonly ClockSetting[]>();
   private inbox: InboxFaults = new Map();
-  private done: Undo[] = [];
+  private undoHistory: Undo[] = [];
   private recorded: readonly FaultSpan[] = [];
 
   /** The recent faults, including those that have ended, as of the last call to `record`. */
@@ -48,7 +48,7 @@ export class FaultBook {
     const { clockAheadMs, isDataCut } = this.memberFaults(name);
     const previous = 'isDataCut' in change ? { isDataCut } : { clockAheadMs };
     if (JSON.stringify(previous) === JSON.stringify(change)) return;
-    this.done.push({ kind: 'member', name, previous });
+    this.undoHistory.push({ kind: 'member', name, previous });
     this.restoreMember(name, change, at);
   }
 
@@ -57,6 +57,7 @@ export class FaultBook {
     const { clockAheadMs: aheadMs, isDataCut } = { ...healthyMember, ...change };
     const kind = 'isDataCut' in change ? 'no-data' : 'clock';
     const id = `${kind}:${name}`;
+
     if (isDataCut) this.members.set(id, { id, kind, members: [name], since: at });
     else if (aheadMs === 0) this.members.delete(id);
     else this.members.set(id, { id, kind, members: [name], since: at, aheadMs });
@@ -74,7 +75,7 @@ export class FaultBook {
     const next = new Map(member === null ? [] : this.inbox);
     if (fault === null) next.delete(member);
     else next.set(member, { ...fault, since: at });
-    this.done.push({ kind: 'inbox', previous: this.inbox });
+    this.undoHistory.push({ kind: 'inbox', previous: this.inbox });
     this.inbox = next;
   }
 
@@ -96,13 +97,13 @@ export class FaultBook {
   /** Records the same fault settings for each of the given one-way links. A single undo reverts them all. */
   setLinks(directions: readonly Direction[], settings: LinkSettings | null, at: number): void {
     const links = directions.map(({ from, to }) => {
-      const known = this.links.get(linkKey(from, to));
-      const isSameKind = known !== undefined && linkFaultKind(known.settings) === linkFaultKind(settings);
+      const current = this.links.get(linkKey(from, to));
+      const isSameKind = current !== undefined && linkFaultKind(current.settings) === linkFaultKind(settings);
       if (settings === null || linkFaultKind(settings) === null) this.links.delete(linkKey(from, to));
-      else this.links.set(linkKey(from, to), { settings, since: isSameKind ? known.since : at });
-      return { from, to, previous: known?.settings ?? null };
+      else this.links.set(linkKey(from, to), { settings, since: isSameKind ? current.since : at });
+      return { from, to, previous: current?.settings ?? null };
     });
-    this.done.push({ kind: 'links', links });
+    this.undoHistory.push({ kind: 'links', links });
   }
 
   /** Records that an undo has restored these links' previous settings. Adds nothing to the undo history. */
@@ -117,37 +118,42 @@ export class FaultBook {
   processFault(name: string, fault: ProcessFault, at: number): void {
     if (this.processes.get(name)?.fault === fault) return;
     this.processes.set(name, { fault, since: at });
-    this.done.push({ kind: 'process', name, fault });
+    this.undoHistory.push({ kind: 'process', name, fault });
   }
 
   /** Call this when the member is running again, however it was restarted. */
   processHealed(name: string): void {
     this.processes.delete(name);
-    this.done = this.done.filter((undo) => undo.kind !== 'process' || undo.name !== name);
+    this.undoHistory = this.undoHistory.filter((undo) => undo.kind !== 'process' || undo.name !== name);
   }
 
   memberGone(name: string): void {
     this.processHealed(name);
     for (const [id, { members }] of this.members) if (members.includes(name)) this.members.delete(id);
     this.clocks.delete(name);
-    this.done = this.done.filter((undo) => undo.kind !== 'member' || undo.name !== name);
+    this.undoHistory = this.undoHistory.filter((undo) => undo.kind !== 'member' || undo.name !== name);
     this.inbox = new Map([...this.inbox].filter(([member]) => member !== name));
     for (const key of this.links.keys()) if (key.split(' ').includes(name)) this.links.delete(key);
   }
 
   /** Removes and returns the last fault that is still active, or null. */
   takeLast(): Undo | null {
-    for (let undo = this.done.pop(); undo !== undefined; undo = this.done.pop()) {
-      if (undo.kind === 'process' && this.processes.has(undo.name)) return undo;
-      if (undo.kind === 'member') return undo;
-      if (undo.kind === 'inbox' && (this.inbox.size > 0 || undo.previous.size > 0)) return undo;
-      if (
-        undo.kind === 'links' &&
-        undo.links.some(({ from, to, previous }) => !sameSettings(this.settings(from, to), previous))
-      )
-        return undo;
+    let undo = this.undoHistory.pop();
+    while (undo !== undefined && !this.hasEffect(undo)) undo = this.undoHistory.pop();
+    return undo ?? null;
+  }
+
+  private hasEffect(undo: Undo): boolean {
+    switch (undo.kind) {
+      case 'process':
+        return this.processes.has(undo.name);
+      case 'member':
+        return true;
+      case 'inbox':
+        return this.inbox.size > 0 || undo.previous.size > 0;
+      case 'links':
+        return undo.links.some(({ from, to, previous }) => !sameSettings(this.settings(from, to), previous));
     }
-    return null;
   }
 
   /** Ends all faults but those of processes, which end when the process runs again. */
@@ -156,7 +162,7 @@ export class FaultBook {
     this.members.clear();
     this.links.clear();
     this.inbox = new Map();
-    this.done = this.done.filter((undo) => undo.kind === 'process');
+    this.undoHistory = this.undoHistory.filter((undo) => undo.kind === 'process');
   }
 
   settings(from: string, to: string): LinkSettings | null {
@@ -175,6 +181,7 @@ export class FaultBook {
     const faults = [...this.members.values()];
     for (const [name, { fault, since }] of this.processes)
       faults.push({ id: `${fault}:${name}`, kind: fault, members: [name], since });
+
     for (const [key, { settings, since }] of this.links) {
       const [from = '', to = ''] = key.split(' ');
       const kind = linkFaultKind(settings) ?? 'delay';
@@ -184,6 +191,7 @@ export class FaultBook {
       if (back !== undefined && sameSettings(this.settings(to, from), settings)) continue;
       faults.push({ id: `${kind}:${from}:${to}`, kind, members: [from, to], since });
     }
+
     for (const [member, fault] of this.inbox)
       faults.push({ ...fault, id: `${fault.kind}:${member ?? ''}`, members: member === null ? [] : [member] });
     return faults.sort((a, b) => a.since - b.since);

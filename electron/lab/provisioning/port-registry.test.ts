@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { releasePorts, reservedPorts, reservePorts } from './port-book.ts';
+import { releasePorts, reservedPorts, reservePorts } from './port-registry.ts';
 import { planOnFreePorts } from './port-probe.ts';
 import { portsOf } from './plan.ts';
 

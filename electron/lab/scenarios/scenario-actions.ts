@@ -9,82 +9,91 @@ import { isIncidentRule, rulesTopic } from '../../contract/shipped-rules.ts';
 import { isPaused } from '../../contract/stoppage.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
-import { AlertDeeds, inOrder, type Done } from './alert-deeds.ts';
-import type { Deed } from './scenario-machine.ts';
+import { AlertActions } from './alert-actions.ts';
+import { inOrder, type Done } from './in-order.ts';
+import type { LabAction } from './scenario-machine.ts';
 import type { Direction } from '../../contract/link-faults.ts';
 
-const nothing = Promise.resolve(ok(undefined));
+const nothingToDo = Promise.resolve(ok(undefined));
 
-export class ScenarioDeeds {
+export class ScenarioActions {
   private readonly lab: Lab;
   private readonly added = new Set<string>();
   /** The names of the series that the scenario has started. The user's own go on. */
   private readonly series = new Set<string>();
-  readonly alerts: AlertDeeds;
+  readonly alerts: AlertActions;
   private redundancy: number | null = null;
   /** What `share-script-handlers` was on each member whose value the scenario has changed. */
   private readonly sharedBefore = new Map<string, boolean>();
 
   constructor(lab: Lab) {
     this.lab = lab;
-    this.alerts = new AlertDeeds(lab);
+    this.alerts = new AlertActions(lab);
   }
 
-  perform(deed: Deed): Done {
+  perform(action: LabAction): Done {
     const { lab } = this;
-    if ('heal' in deed) return this.heal(deed.heal);
-    if ('inbox' in deed) return lab.faults.inboxFault(deed.for ?? null, inboxFaultOf(deed.inbox, deed.delay));
-    if ('incident' in deed) {
-      const { host, kind } = deed.incident;
-      const raise = (): Done => lab.faults.incident(host, kind === 'none' ? null : kind);
-      // The lab would add the task and a handler too, but then they would stay after the scenario.
-      const readied = isIncidentRule(kind)
-        ? [() => this.alerts.define(kind), () => this.alerts.notify(rulesTopic)]
-        : [];
-      return inOrder([() => this.resumeData(), ...readied, raise]);
-    }
-    if ('series' in deed) return this.write(deed.series.name, deed.series.text);
-    if ('crash' in deed) return lab.faults.crash(deed.crash);
-    if ('freeze' in deed) return lab.faults.freeze(deed.freeze);
-    if ('thaw' in deed) return lab.faults.thaw(deed.thaw);
-    if ('stop' in deed) return lab.faults.stopMember(deed.stop);
-    if ('start' in deed) return lab.faults.startMember(deed.start);
-    if ('no-data' in deed) return lab.faults.memberFault(deed['no-data'], { isDataCut: true });
-    if ('clock' in deed) {
-      const { member, ahead = 0, behind = 0 } = deed.clock;
+    if ('heal' in action) return this.heal(action.heal);
+    if ('inbox' in action) return lab.faults.inboxFault(action.for ?? null, inboxFaultOf(action.inbox, action.delay));
+    if ('incident' in action) return this.setIncident(action.incident);
+    if ('series' in action) return this.setSeries(action.series.name, action.series.text);
+
+    if ('crash' in action) return lab.faults.crash(action.crash);
+    if ('freeze' in action) return lab.faults.freeze(action.freeze);
+    if ('thaw' in action) return lab.faults.thaw(action.thaw);
+    if ('stop' in action) return lab.faults.stopMember(action.stop);
+    if ('start' in action) return lab.faults.startMember(action.start);
+    if ('no-data' in action) return lab.faults.memberFault(action['no-data'], { isDataCut: true });
+    if ('clock' in action) {
+      const { member, ahead = 0, behind = 0 } = action.clock;
       return lab.faults.memberFault(member, { clockAheadMs: ahead - behind });
     }
-    if ('cut' in deed) return this.cut([deed.cut]);
-    if ('isolate' in deed) return this.split([deed.isolate]);
-    if ('split' in deed) return this.split(deed.split);
-    if ('links' in deed) return this.setLinks(deed.links);
-    if ('resume' in deed) return this.resumeData();
-    if ('add' in deed) return this.add();
-    if ('remove' in deed) return lab.members.remove(deed.remove);
-    if ('redundancy' in deed) {
+
+    if ('cut' in action) return this.cut([action.cut]);
+    if ('isolate' in action) return this.split([action.isolate]);
+    if ('split' in action) return this.split(action.split);
+    if ('links' in action) return this.setLinks(action.links);
+
+    if ('resume' in action) return this.resumeData();
+    if ('add' in action) return this.add();
+    if ('remove' in action) return lab.members.remove(action.remove);
+    if ('redundancy' in action) {
       this.redundancy ??= lab.plan.redundancy;
-      return lab.config.setOwners({ redundancy: deed.redundancy });
+      return lab.config.setOwners({ redundancy: action.redundancy });
     }
-    if ('share-script-handlers' in deed) return this.shareHandlers(deed['share-script-handlers']);
+    if ('share-script-handlers' in action) return this.shareHandlers(action['share-script-handlers']);
+
     const { alerts } = this;
-    if ('define' in deed) return alerts.define(deed.define);
-    if ('silence' in deed) return alerts.silence(deed.silence);
-    if ('notify' in deed) return alerts.notify(deed.notify);
-    if ('group' in deed) return alerts.group(deed.group);
-    if ('explain' in deed) return alerts.explain(deed.explain);
-    return 'enable' in deed ? alerts.switchTask(deed.enable, true) : alerts.switchTask(deed.disable, false);
+    if ('define' in action) return alerts.define(action.define);
+    if ('silence' in action) return alerts.silence(action.silence);
+    if ('notify' in action) return alerts.notify(action.notify);
+    if ('group' in action) return alerts.group(action.group);
+    if ('explain' in action) return alerts.explain(action.explain);
+    return 'enable' in action ? alerts.switchTask(action.enable, true) : alerts.switchTask(action.disable, false);
   }
 
   /** Restores the lab to how it was before the scenario, and heals all faults. */
   async putBack(): Promise<Result<void, LabError>> {
-    const there = (name: string): boolean => this.lab.store.state.members.some((member) => member.name === name);
+    const isMember = (name: string): boolean => this.lab.store.state.members.some((member) => member.name === name);
     const steps: (() => Done)[] = [
       () => this.healAll(),
-      ...[...this.added].filter(there).map((name) => () => this.lab.members.remove(name)),
-      () => (this.redundancy === null ? nothing : this.lab.config.setOwners({ redundancy: this.redundancy })),
-      () => this.share((name) => this.sharedBefore.get(name)),
+      ...[...this.added].filter(isMember).map((name) => () => this.lab.members.remove(name)),
+      () => (this.redundancy === null ? nothingToDo : this.lab.config.setOwners({ redundancy: this.redundancy })),
+      () => this.setSharing((name) => this.sharedBefore.get(name)),
       () => this.alerts.putBack(),
     ];
+    return inOrder(steps);
+  }
+
+  private setIncident({ host, kind }: Extract<LabAction, { incident: unknown }>['incident']): Done {
+    const steps: (() => Done)[] = [() => this.resumeData()];
+    if (isIncidentRule(kind)) {
+      // The lab would add the task and a handler too, but then they would stay after the scenario.
+      steps.push(() => this.alerts.define(kind));
+      steps.push(() => this.alerts.notify(rulesTopic));
+    }
+    steps.push(() => this.lab.faults.incident(host, kind === 'none' ? null : kind));
+
     return inOrder(steps);
   }
 
@@ -97,26 +106,29 @@ export class ScenarioDeeds {
           `${name} has share-tasks, which also shares the handlers in scripts; switch it off in Configuration first`,
         );
     }
-    return this.share(() => isOn);
+    return this.setSharing(() => isOn);
   }
 
   /** Leaves a member alone if `wantedOn` gives undefined for it. */
-  private async share(wantedOn: (member: string) => boolean | undefined): Done {
+  private async setSharing(wantedOn: (member: string) => boolean | undefined): Done {
     for (const { name } of this.lab.store.state.members) {
       const isOn = wantedOn(name);
       if (isOn === undefined) continue;
+
       const read = await this.lab.config.read(name);
       if (!read.ok) return read;
+
       const text = withSharing(read.value, isOn);
       if (text === null) continue;
+
       if (!this.sharedBefore.has(name)) this.sharedBefore.set(name, !isOn);
       const applied = await this.lab.config.apply(name, text);
       if (!applied.ok) return applied;
     }
-    return nothing;
+    return nothingToDo;
   }
 
-  private heal(what: Extract<Deed, { heal: unknown }>['heal']): Done {
+  private heal(what: Extract<LabAction, { heal: unknown }>['heal']): Done {
     switch (what) {
       case 'all':
         return inOrder([() => this.healAll(), () => this.alerts.endSilences()]);
@@ -137,28 +149,26 @@ export class ScenarioDeeds {
 
   private async healAll(): Promise<Result<void, LabError>> {
     const { data, faults, members } = this.lab.store.state;
-    const hot = data.hosts.filter(({ incident }) => incident !== null);
-    const isWhole = faults.length === 0 && members.every(({ process }) => process === 'running');
-    return inOrder([
-      () => this.resumeData(),
-      ...hot.map(
-        ({ host }) =>
-          () =>
-            this.lab.faults.incident(host, null),
-      ),
-      ...[...this.series].map((name) => () => this.write(name, undefined)),
-      () => (isWhole ? nothing : this.lab.faults.heal()),
-    ]);
+    const isHealthy = faults.length === 0 && members.every(({ process }) => process === 'running');
+
+    const steps: (() => Done)[] = [() => this.resumeData()];
+    for (const { host, incident } of data.hosts) {
+      if (incident !== null) steps.push(() => this.lab.faults.incident(host, null));
+    }
+    for (const name of this.series) steps.push(() => this.setSeries(name, undefined));
+    if (!isHealthy) steps.push(() => this.lab.faults.heal());
+
+    return inOrder(steps);
   }
 
-  private write(name: string, text: string | undefined): Done {
+  private setSeries(name: string, text: string | undefined): Done {
     if (text !== undefined) this.series.add(name);
-    else if (this.lab.store.state.series?.some((one) => one.name === name) !== true) return nothing;
+    else if (this.lab.store.state.series?.some((one) => one.name === name) !== true) return nothingToDo;
     return this.lab.faults.series({ name, text: text ?? null });
   }
 
   private resumeData(): Done {
-    return isPaused(this.lab.store.state.data) ? this.lab.faults.pauseData(false) : nothing;
+    return isPaused(this.lab.store.state.data) ? this.lab.faults.pauseData(false) : nothingToDo;
   }
 
   private healMembers(kind: ActiveFault['kind'], change: MemberChange): Done {
@@ -168,7 +178,7 @@ export class ScenarioDeeds {
 
   private healLinks(): Done {
     const { links } = this.lab.store.state;
-    return links.length === 0 ? nothing : this.lab.faults.linkFault(links, null);
+    return links.length === 0 ? nothingToDo : this.lab.faults.linkFault(links, null);
   }
 
   private split(side: readonly string[]): Done {
@@ -184,17 +194,16 @@ export class ScenarioDeeds {
     return this.lab.faults.linkFault(links, { ...healthyLink, cut: true });
   }
 
-  private setLinks(links: Extract<Deed, { links: unknown }>['links']): Done {
+  /** Gives exactly these links their faults, and heals the others. */
+  private setLinks(links: Extract<LabAction, { links: unknown }>['links']): Done {
     const { faults, store } = this.lab;
     const others = store.state.links.filter((one) => !links.some(({ from, to }) => from === one.from && to === one.to));
-    return inOrder([
-      () => (others.length === 0 ? nothing : faults.linkFault(others, null)),
-      ...links.map(
-        ({ from, to, ...settings }) =>
-          () =>
-            faults.linkFault([{ from, to }], settings),
-      ),
-    ]);
+
+    const steps: (() => Done)[] = [];
+    if (others.length > 0) steps.push(() => faults.linkFault(others, null));
+    for (const { from, to, ...settings } of links) steps.push(() => faults.linkFault([{ from, to }], settings));
+
+    return inOrder(steps);
   }
 
   private async add(): Done {

@@ -17,66 +17,34 @@ import {
   type HandlerFields,
 } from '../../../member/api/routes/topics.ts';
 import type { SilenceRequest, SilenceView } from '../../../member/api/silences.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/result.ts';
 import { readTextFile } from '../../../member/base/text-file.ts';
 import { holdText } from '../../contract/alert-account.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import { isRuleId } from '../../contract/shipped-rules.ts';
-import { failure, type LabError } from '../lab-error.ts';
+import { failure } from '../lab-error.ts';
 import type { Lab } from '../lab.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
+import { inOrder, type Done } from './in-order.ts';
 import type { ScenarioItem } from './scenario-file.ts';
+import { silenceCommand } from './silence-command.ts';
 
-export type Done<T = unknown> = Promise<Result<T, LabError>>;
 type Silence = Extract<ScenarioItem, { silence: unknown }>['silence'];
 type Group = Extract<ScenarioItem, { group: unknown }>['group'];
 
 /** The ID of the handlers that a scenario adds, and the author of its silences. */
-const lesson = 'lesson';
+const lessonId = 'lesson';
 const spreadLimitMs = 10_000;
 
-/** Runs the steps one after another. Stops at the first failure. */
-export async function inOrder(steps: readonly (() => Done)[]): Done<void> {
-  for (const step of steps) {
-    const done = await step();
-    if (!done.ok) return done;
-  }
-  return ok(undefined);
-}
-
-function silenceCommand({ match, end, for: lasts, weekly, reason }: SilenceRequest): string {
-  const tags = (lists: SilenceView['match']['tags-in'], sign: string): readonly (readonly [string, string])[] =>
-    Object.entries(lists ?? {}).flatMap(([name, values]) =>
-      values.map((value) => ['tag', `${name}${sign}${value}`] as const),
-    );
-  const flags = [
-    ...Object.entries({
-      topic: match.topic,
-      id: match.id,
-      task: match.task,
-      end,
-      for: lasts,
-      zone: weekly?.zone,
-      reason,
-    }),
-    ['weekly', weekly && `${weekly.days.join()} ${weekly.from}-${weekly.to}`],
-    ...Object.entries(match.tags ?? {}).map(([name, value]) => ['tag', `${name}=${value}`]),
-    ...tags(match['tags-in'], '='),
-    ...tags(match['tags-not-in'], '!='),
-  ];
-  const given = flags.flatMap(([flag, value]) => (value ? `-${flag} ${shellWord(value)}` : []));
-  return `kapacitor silence add ${given.join(' ')}`;
-}
-
 /** Like the history's own words, but without the IDs of silences and groups, which mean nothing to an audience. */
-function spokenResult(result: HandlerResult): string {
+function resultForAudience(result: HandlerResult): string {
   const { outcome, group, 'held-by': heldBy } = result;
   if (outcome === 'held' && heldBy !== undefined)
     return `held back by ${holdText({ by: heldBy.kind, reason: heldBy.reason ?? '' })}`;
   return outcome === 'accepted' && group !== undefined ? `passed on to a group in ${group.topic}` : resultText(result);
 }
 
-export class AlertDeeds {
+export class AlertActions {
   private readonly lab: Lab;
   /** Whether each task was enabled before the scenario changed it. Null if the scenario has defined it. */
   private readonly tasks = new Map<string, boolean | null>();
@@ -92,11 +60,11 @@ export class AlertDeeds {
   switchTask(task: string, isEnabled: boolean): Done<void> {
     const status = isEnabled ? 'enabled' : 'disabled';
     const command = `kapacitor ${isEnabled ? 'enable' : 'disable'} ${shellWord(task)}`;
-    return this.onEach(async (name) => {
-      const known = await this.read(name, getTask(task, ['status']));
-      if (!known.ok) return known;
-      if (!this.tasks.has(task)) this.tasks.set(task, known.value.status === 'enabled');
-      return known.value.status === status ? known : this.change(name, updateTask(task, { status }), command);
+    return this.onEachMember(async (name) => {
+      const existing = await this.read(name, getTask(task, ['status']));
+      if (!existing.ok) return existing;
+      if (!this.tasks.has(task)) this.tasks.set(task, existing.value.status === 'enabled');
+      return existing.value.status === status ? existing : this.change(name, updateTask(task, { status }), command);
     });
   }
 
@@ -105,10 +73,11 @@ export class AlertDeeds {
     const folder = isRuleId(task) ? 'rules/tasks' : 'samples';
     const file = join(this.lab.programs.resources, folder, `${task}.tick`);
     if (!fs.existsSync(file)) return failure('not-found', `there is no sample ${task}.tick`);
+
     const body = { id: task, ...scriptFields(readTextFile(fs, file).text), status: 'enabled' } as const;
-    const defined = await this.onEach(async (name) => {
-      const known = await this.lab.members.readApi(name, getTask(task, []).path);
-      if (!known.ok || known.value.status !== 404) return known;
+    const defined = await this.onEachMember(async (name) => {
+      const existing = await this.lab.members.readApi(name, getTask(task, []).path);
+      if (!existing.ok || existing.value.status !== 404) return existing;
       if (!this.tasks.has(task)) this.tasks.set(task, null);
       return this.change(name, createTask(body), `kapacitor define ${task} -tick ${folder}/${task}.tick`);
     });
@@ -134,85 +103,88 @@ export class AlertDeeds {
   }
 
   async silence({ id, reason }: Silence): Done<void> {
-    const made = await this.addSilence({ match: { id }, for: '12h', reason, author: lesson });
-    return made.ok ? this.untilKnown((active) => active.some((one) => one.match.id === id)) : made;
+    const made = await this.addSilence({ match: { id }, for: '12h', reason, author: lessonId });
+    return made.ok ? this.awaitSilences((active) => active.some((one) => one.match.id === id)) : made;
   }
 
   /** Ends the active silences, which would keep a scenario's alerts from arriving. `restoreSilences` undoes that. */
   async endSilences(isEnded: (silence: SilenceView) => boolean = () => true): Done<void> {
     const [name] = this.running;
     if (name === undefined || this.lab.plan.engine.kind === 'path') return ok(undefined);
+
     const active = await this.activeSilences(name);
     if (!active.ok) return active;
+
     const ended = active.value.filter(isEnded);
     for (const silence of ended) {
       const done = await this.change(name, endSilence(silence.id), `kapacitor silence end ${silence.id}`);
       if (!done.ok) return done;
-      if (silence.author !== lesson) this.suspended.push(silence);
+      if (silence.author !== lessonId) this.suspended.push(silence);
     }
-    return ended.length === 0 ? ok(undefined) : this.untilKnown((now) => !now.some(isEnded));
+    return ended.length === 0 ? ok(undefined) : this.awaitSilences((now) => !now.some(isEnded));
   }
 
   endOwnSilences(): Done<void> {
-    return this.endSilences(({ author }) => author === lesson);
+    return this.endSilences(({ author }) => author === lessonId);
   }
 
   /** If this scenario follows one that was not left, it must restore the silences that the earlier one has ended. */
-  takeOverSilences(earlier: AlertDeeds): void {
+  takeOverSilences(earlier: AlertActions): void {
     this.suspended.push(...earlier.suspended.splice(0));
   }
 
   /** Makes the user's silences again, unless their time is over. */
   async restoreSilences(): Done<void> {
     const due = this.suspended.splice(0).filter(({ end }) => end === null || Date.parse(end) > Date.now());
-    const revived = due.length === 0 ? ok(undefined) : await this.ensureOneRuns();
+    const revived = due.length === 0 ? ok(undefined) : await this.ensureRunningMember();
     if (!revived.ok) return revived;
 
-    return inOrder(
-      due.map(
-        ({ match, end, weekly, reason, author }) =>
-          () =>
-            this.addSilence({ match, end: end ?? undefined, weekly: weekly ?? undefined, reason, author }),
-      ),
-    );
+    for (const { match, end, weekly, reason, author } of due) {
+      const added = await this.addSilence({
+        match,
+        end: end ?? undefined,
+        weekly: weekly ?? undefined,
+        reason,
+        author,
+      });
+      if (!added.ok) return added;
+    }
+    return ok(undefined);
   }
 
   /** What the history says about an alert's last change. */
   async explain(event: string): Done<string> {
     const page = await this.read(this.running[0], getHistory({ id: event }));
     if (!page.ok) return page;
+
     const change = page.value.entries.find((entry) => entry.kind === 'change');
     if (change === undefined) return failure('not-found', `the history has no change of ${event}`);
-    const results = new Set(change.handlers.map(spokenResult));
-    return ok(
-      `“${change.message || `${change.level} ${change.id}`}”: ${[...results].join('; ') || 'the topic had no handler'}`,
-    );
+
+    const results = new Set(change.handlers.map(resultForAudience));
+    const message = change.message || `${change.level} ${change.id}`;
+    return ok(`“${message}”: ${[...results].join('; ') || 'the topic had no handler'}`);
   }
 
   /** Takes back the scenario's tasks, groups and silences. */
   putBack(): Done<void> {
-    const removeTask = (task: string): Done =>
-      this.onEach((name) => this.change(name, deleteTask(task), `kapacitor delete tasks ${task}`));
-    return inOrder([
-      ...[...this.tasks].map(
-        ([task, was]) =>
-          () =>
-            was === null ? removeTask(task) : this.switchTask(task, was),
-      ),
-      ...[...this.topics].toReversed().map(
-        ([topic, existed]) =>
-          () =>
-            this.removeHandler(topic, existed),
-      ),
-      () => this.endOwnSilences(),
-    ]);
+    const steps: (() => Done)[] = [];
+    for (const [task, wasEnabled] of this.tasks) steps.push(() => this.restoreTask(task, wasEnabled));
+    for (const [topic, existed] of [...this.topics].toReversed()) steps.push(() => this.removeHandler(topic, existed));
+    steps.push(() => this.endOwnSilences());
+
+    return inOrder(steps);
+  }
+
+  private restoreTask(task: string, wasEnabled: boolean | null): Done {
+    if (wasEnabled !== null) return this.switchTask(task, wasEnabled);
+    return this.onEachMember((name) => this.change(name, deleteTask(task), `kapacitor delete tasks ${task}`));
   }
 
   private get running(): readonly string[] {
     return this.lab.store.state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
   }
 
-  private async ensureOneRuns(): Done<void> {
+  private async ensureRunningMember(): Done<void> {
     const [first] = this.lab.store.state.members;
     if (first === undefined || this.running.length > 0) return ok(undefined);
 
@@ -226,16 +198,15 @@ export class AlertDeeds {
 
   private async addHandler(topic: string, kind: string, options: HandlerFields['options']): Done {
     const [name = ''] = this.running;
-    const known = await this.lab.members.readApi(name, getHandler(topic, lesson).path);
-    if (!known.ok) return known;
-    if (!this.topics.has(topic))
-      this.topics.set(
-        topic,
-        this.lab.store.state.topics.some((one) => one.topic === topic),
-      );
-    const handler = { id: lesson, kind, options, match: '' };
-    const request = known.value.status === 200 ? replaceHandler(topic, lesson, handler) : createHandler(topic, handler);
-    return this.change(name, request, `kapacitor define-topic-handler ${lesson}.yaml`);
+    const existing = await this.lab.members.readApi(name, getHandler(topic, lessonId).path);
+    if (!existing.ok) return existing;
+
+    const topicExists = this.lab.store.state.topics.some((listed) => listed.topic === topic);
+    if (!this.topics.has(topic)) this.topics.set(topic, topicExists);
+    const handler = { id: lessonId, kind, options, match: '' };
+    const request =
+      existing.value.status === 200 ? replaceHandler(topic, lessonId, handler) : createHandler(topic, handler);
+    return this.change(name, request, `kapacitor define-topic-handler ${lessonId}.yaml`);
   }
 
   /** A topic that the scenario has made goes too, so that none of its alerts is left open. */
@@ -243,8 +214,9 @@ export class AlertDeeds {
     const [name] = this.running;
     const remove = (request: ChangeRequest, what: string): Done =>
       this.change(name, request, `kapacitor delete ${what}`);
+
     return inOrder([
-      () => remove(deleteHandler(topic, lesson), `topic-handlers ${shellWord(topic)} ${lesson}`),
+      () => remove(deleteHandler(topic, lessonId), `topic-handlers ${shellWord(topic)} ${lessonId}`),
       async () => (isKept ? ok(undefined) : remove(deleteTopic(topic), `topics ${shellWord(topic)}`)),
     ]);
   }
@@ -259,12 +231,12 @@ export class AlertDeeds {
   }
 
   /** Waits until the members have heard of a change of the silences. While links have faults, some may not. */
-  private untilKnown(isKnown: (active: readonly SilenceView[]) => boolean): Done<void> {
+  private awaitSilences(isExpected: (active: readonly SilenceView[]) => boolean): Done<void> {
     const endAt = Date.now() + spreadLimitMs;
-    return this.onEach(async (name) => {
+    return this.onEachMember(async (name) => {
       while (this.lab.store.state.links.length === 0) {
         const active = await this.activeSilences(name);
-        if (!active.ok || isKnown(active.value)) return active;
+        if (!active.ok || isExpected(active.value)) return active;
         if (Date.now() > endAt) return failure('timeout', `${name} has not heard of the change of the silences`);
         await pause(100);
       }
@@ -272,7 +244,7 @@ export class AlertDeeds {
     });
   }
 
-  private onEach(act: (name: string) => Done): Done<void> {
+  private onEachMember(act: (name: string) => Done): Done<void> {
     return inOrder(this.running.map((name) => () => act(name)));
   }
 

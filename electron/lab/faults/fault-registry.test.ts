@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { causeOf } from './duplicate-cause.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
-import { FaultBook } from './fault-book.ts';
+import { FaultRegistry } from './fault-registry.ts';
 import { anAlert } from '../../contract/testing/states.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
 import { linkCommands } from '../../contract/link-faults.ts';
@@ -15,7 +15,7 @@ const slow = { ...healthyLink, delayMs: 200, jitterMs: 20 };
 
 describe('fault book', () => {
   test('cutting both directions at once is one fault, and one undo heals both', () => {
-    const book = new FaultBook();
+    const book = new FaultRegistry();
     book.setLinks(both('a', 'b'), cut, 100);
     expect(book.active()).toEqual([{ id: 'cut:a:b', kind: 'cut', members: ['a', 'b'], since: 100 }]);
     const undo = book.takeLast();
@@ -31,7 +31,7 @@ describe('fault book', () => {
   });
 
   test('one undo reconnects an isolated member', () => {
-    const book = new FaultBook();
+    const book = new FaultRegistry();
     book.setLinks([...both('a', 'b'), ...both('a', 'c')], cut, 100);
     expect(book.active()).toHaveLength(2);
     const undo = book.takeLast();
@@ -40,14 +40,14 @@ describe('fault book', () => {
   });
 
   test('a fault that is reported twice is undone once', () => {
-    const book = new FaultBook();
+    const book = new FaultRegistry();
     book.processFault('a', 'crash', 1);
     book.processFault('a', 'crash', 2);
     expect([book.takeLast(), book.takeLast()]).toEqual([{ kind: 'process', name: 'a', fault: 'crash' }, null]);
   });
 
   test("undo restores the link's previous settings", () => {
-    const book = new FaultBook();
+    const book = new FaultRegistry();
     book.setLinks([{ from: 'a', to: 'b' }], slow, 100);
     book.setLinks([{ from: 'a', to: 'b' }], cut, 5_000);
     const undo = book.takeLast();
@@ -56,7 +56,7 @@ describe('fault book', () => {
   });
 
   test('undo skips faults that are no longer active', () => {
-    const book = new FaultBook();
+    const book = new FaultRegistry();
     book.processFault('a', 'freeze', 1);
     book.processFault('b', 'crash', 2);
     book.processHealed('b');
@@ -65,7 +65,7 @@ describe('fault book', () => {
   });
 
   test('removing a member removes its faults; a fault with all values at zero is not recorded', () => {
-    const book = new FaultBook();
+    const book = new FaultRegistry();
     book.setLinks([{ from: 'a', to: 'b' }], cut, 1);
     book.processFault('b', 'stop', 2);
     book.memberGone('b');
@@ -91,7 +91,7 @@ describe('fault book', () => {
 });
 
 test("a member's own inbox fault wins over that for all, and undo goes back one change", () => {
-  const book = new FaultBook();
+  const book = new FaultRegistry();
   book.setInbox(null, inboxFaultOf('503'), 1);
   book.setInbox('b', inboxFaultOf('down'), 2);
   const kinds = () => ['a', 'b'].map((member) => book.inboxFault(member)?.kind);
@@ -103,7 +103,7 @@ test("a member's own inbox fault wins over that for all, and undo goes back one 
 });
 
 test('a clock and the data are separate faults of a member, which outlast its restart and are undone in turn', () => {
-  const book = new FaultBook();
+  const book = new FaultRegistry();
   book.setMember('a', { clockAheadMs: 5_000 }, 1);
   book.setMember('a', { isDataCut: true }, 2);
   book.setMember('a', { isDataCut: true }, 3);
