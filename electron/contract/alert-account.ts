@@ -279,8 +279,8 @@ function errorOf(results: readonly HandlerResult[]): string {
 function waitOf(host: HostState, alert: AlertRecord, results: readonly HandlerResult[]): Wait {
   const current = ownersOf(host, alert.topic);
   const owners = current.length > 0 ? current : alert.owners;
-  const doers = (...deeds: readonly AlertStep['did'][]): readonly string[] => [
-    ...new Set(alert.steps.filter(({ did }) => deeds.includes(did)).map(({ member }) => nameOf(host.members, member))),
+  const doers = (...kinds: readonly AlertStep['did'][]): readonly string[] => [
+    ...new Set(alert.steps.filter(({ did }) => kinds.includes(did)).map(({ member }) => nameOf(host.members, member))),
   ];
   if (!alert.inline && owners.length > 0 && owners.every((name) => isDown(host, name))) return { for: 'owners' };
   const retrying = results.filter(({ state }) => state === 'retrying');

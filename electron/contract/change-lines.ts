@@ -40,7 +40,10 @@ export function changeLines(lists: ReadonlyMap<string, readonly MemberChange[]>)
       if (isShared(change)) one.standing.clear();
       else one.standing.delete(member);
     const same = earlier.find(
-      (one) => at - one.at < togetherMs && !one.members.includes(member) && deedOf(one.change) === deedOf(change),
+      (one) =>
+        at - one.at < togetherMs &&
+        !one.members.includes(member) &&
+        describeChange(one.change) === describeChange(change),
     );
     if (same === undefined) earlier.push({ at, change, members: [member], standing: new Set([member]) });
     same?.members.push(member);
@@ -55,7 +58,7 @@ export function changeLines(lists: ReadonlyMap<string, readonly MemberChange[]>)
         ['handler', 'topic', 'task'].includes(change.kind) && ['deleted', 'disabled'].includes(change.act);
       return {
         at,
-        text: `${deedOf({ ...change, subject: change.name ?? change.subject })}${where}.`,
+        text: `${describeChange({ ...change, subject: change.name ?? change.subject })}${where}.`,
         isLoss: takesAway && standing.size > 0,
       };
     });
@@ -90,7 +93,7 @@ function asSaves(changes: readonly MemberChange[]): readonly MemberChange[] {
   });
 }
 
-function deedOf({ user = 'Somebody', kind, act, subject, topic, fields = [] }: MemberChange): string {
+function describeChange({ user = 'Somebody', kind, act, subject, topic, fields = [] }: MemberChange): string {
   if (kind === 'other') return `${user} sent ${subject}`;
   if (kind === 'silence') return `${user} ${act === 'deleted' ? 'ended' : 'made'} a silence`;
   if (act === 'intended')

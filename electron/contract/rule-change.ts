@@ -182,7 +182,9 @@ const ruleOutcome = unfinishedChange.extend({
   /** Why something is left. */
   failures: z.array(ruleFailure).readonly(),
   /** What else the user should know. It needs no retry. */
-  notes: z.array(z.object({ text: z.string(), isBad: z.boolean() })).readonly(),
+  notes: z
+    .array(z.object({ text: z.string(), isBad: z.boolean(), code: z.literal('not-recorded').optional() }))
+    .readonly(),
   retry: ruleIntent.nullable(),
   /** Set if the user can go on in spite of the failures. It loses a page only with `givesUpAlerts`. */
   force: ruleIntent.nullable(),

@@ -42,6 +42,8 @@ export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fing
   /** One for each member that will change. If there is a conflict, `wanted` is the source's version, for display only. */
   readonly steps: readonly Step[];
   readonly shared?: SharedWrite;
+  /** The topics of which the checks of its files have said that they have no handlers. */
+  readonly unhandledTopics?: readonly string[];
 }
 
 /** The results of one kind of check, for the changes that it concerns. */

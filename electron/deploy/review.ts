@@ -30,7 +30,7 @@ function fingerprintOf({ steps, checks }: Change): string {
 
 /** Turns a change into what the user reviews. The result has no secrets. */
 export function shownChange(change: Change): RolloutChange {
-  const { steps, authored: _authored, shared: _shared, ...shown } = change;
+  const { steps, authored: _authored, shared: _shared, unhandledTopics: _topics, ...shown } = change;
   const { had = null, wanted = null } = steps[0] ?? {};
 
   const versions = isTask(had) && isTask(wanted) ? { before: shownVersion(had), after: shownVersion(wanted) } : null;

@@ -60,7 +60,7 @@ export function lastedText({ 'duration-ms': ms }: HistoryChange): string {
 /** Like `ada ended the silence af07c40ef749`. It does not name the alert, or what the silence matches. */
 export function actText({ kind, login, author, subject, time, until }: HistoryAct): string {
   const seconds = until === undefined ? 0 : Math.round((Date.parse(until) - Date.parse(time)) / 1000);
-  const deeds = {
+  const phrases = {
     silenced: `made the silence ${subject}`,
     'silence-ended': `ended the silence ${subject}`,
     acknowledged: `acknowledged the alert${until === undefined ? '' : ` for ${lengthText(1000 * seconds)}`}`,
@@ -68,5 +68,5 @@ export function actText({ kind, login, author, subject, time, until }: HistoryAc
     cleared: 'cleared the alert',
     'sent-again': `had the alert sent to ${subject} again`,
   } as const;
-  return `${personText({ login, author }) || 'somebody'} ${deeds[kind]}`;
+  return `${personText({ login, author }) || 'somebody'} ${phrases[kind]}`;
 }

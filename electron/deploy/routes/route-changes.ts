@@ -221,7 +221,7 @@ function deadEndRemarks(comparison: TaskComparison, changes: ChangesByName, isLa
     if (change === undefined) continue;
 
     // `check` has said so, if the project has any handlers.
-    if (change.checks.some(({ text }) => text.includes(`the topic ${topic} has no handlers`))) continue;
+    if (change.unhandledTopics?.includes(topic) === true) continue;
 
     const say = (tasks: readonly string[]): string =>
       `The alerts of ${fewNames(tasks)} go to the topic ${topic}, which has no handlers.`;

@@ -103,8 +103,11 @@ export class RuleChanges {
 
 /** Adds the note that a record of the change could not be written, unless the outcome has one. */
 export function withUnrecorded(outcome: RuleOutcome, cause: string): RuleOutcome {
-  if (outcome.notes.some(({ text }) => text.startsWith(notRecorded))) return outcome;
-  return { ...outcome, notes: [...outcome.notes, { text: `${notRecorded} ${cause}`, isBad: true }] };
+  if (outcome.notes.some(({ code }) => code === 'not-recorded')) return outcome;
+  return {
+    ...outcome,
+    notes: [...outcome.notes, { text: `${notRecorded} ${cause}`, isBad: true, code: 'not-recorded' }],
+  };
 }
 
 /** Plans a change that, with its retries and its undo, acts only on the versions that the members have now. */

@@ -83,11 +83,12 @@ function* handlerTraps(node: AlertNode, { text, spanOf, options }: Checked): Gen
     );
   if (node.topic === '' || options.handledTopics?.includes(node.topic) !== false) return;
   const effect = inline === undefined ? 'Nobody is notified' : "Only the script's own handlers are notified";
-  const unhandled = warning(
+  const finding = warning(
     'unhandled-topic',
     text.property(spanOf(node), 'topic')?.name ?? spanOf(node),
     `${effect}, because the topic ${node.topic} has no handlers. Add one, or use another topic.`,
   );
+  const unhandled = { ...finding, unhandledTopic: node.topic };
   yield node.handlers.length === 0 ? unhandled : later(unhandled);
 }
 

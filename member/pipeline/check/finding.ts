@@ -30,6 +30,8 @@ export interface Finding extends Span {
   readonly since?: number | undefined;
   /** For `unread-database`: what the `from()` asks for. An empty name fits any. */
   readonly asksFor?: Dbrp | undefined;
+  /** For `unhandled-topic`: the topic. */
+  readonly unhandledTopic?: string | undefined;
 }
 
 export type Original = '1.5' | '1.8';

@@ -13,11 +13,11 @@ import { Button } from '../../ui/button.tsx';
 import { copyText } from '../../ui/clipboard.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
-import { isLabUp, LabQuestion, type Deed } from './lab-actions.tsx';
+import { isLabUp, LabQuestion, type LabAction } from './lab-actions.tsx';
 
 export function LabList({ labs }: { readonly labs: readonly ClusterSummary[] }): ReactElement {
   const tabs = useTabs();
-  const [asked, setAsked] = useState<{ readonly deed: Deed; readonly name: string } | null>(null);
+  const [asked, setAsked] = useState<{ readonly action: LabAction; readonly name: string } | null>(null);
   const add = (
     <Button icon={Plus} onClick={async () => void (await tabs.create())}>
       New lab
@@ -35,8 +35,18 @@ export function LabList({ labs }: { readonly labs: readonly ClusterSummary[] }):
             groups={[
               [
                 { name: 'Copy folder path', icon: Copy, run: () => void copyText(dir) },
-                { name: 'Rename', icon: Pencil, isOff: isLabUp(status), run: () => setAsked({ deed: 'Rename', name }) },
-                { name: 'Delete', icon: Trash2, isOff: isLabUp(status), run: () => setAsked({ deed: 'Delete', name }) },
+                {
+                  name: 'Rename',
+                  icon: Pencil,
+                  isOff: isLabUp(status),
+                  run: () => setAsked({ action: 'Rename', name }),
+                },
+                {
+                  name: 'Delete',
+                  icon: Trash2,
+                  isOff: isLabUp(status),
+                  run: () => setAsked({ action: 'Delete', name }),
+                },
               ],
             ]}
           >

@@ -9,13 +9,13 @@ import { TextField } from '../../ui/fields.tsx';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { moveClusterDrafts } from '../../shared/app/drafts.ts';
 
-export type Deed = 'Rename' | 'Delete';
+export type LabAction = 'Rename' | 'Delete';
 
 export const isLabUp = (status: ClusterSummary['status']): boolean =>
   status === 'running' || status === 'starting' || status === 'stopping';
 
 export function LabActions({ lab: { name, status } }: { readonly lab: ClusterSummary }): ReactElement {
-  const [deed, setDeed] = useState<Deed | null>(null);
+  const [action, setAction] = useState<LabAction | null>(null);
   const isUp = isLabUp(status);
   return (
     <>
@@ -27,22 +27,22 @@ export function LabActions({ lab: { name, status } }: { readonly lab: ClusterSum
           spokenName={`${one} ${name}`}
           isOff={isUp}
           title={isUp ? 'Stop the lab first.' : undefined}
-          onClick={() => setDeed(one)}
+          onClick={() => setAction(one)}
         >
           {one}
         </Button>
       ))}
-      {deed !== null && <LabQuestion deed={deed} name={name} onClose={() => setDeed(null)} />}
+      {action !== null && <LabQuestion action={action} name={name} onClose={() => setAction(null)} />}
     </>
   );
 }
 
 export function LabQuestion({
-  deed,
+  action,
   name,
   onClose,
 }: {
-  readonly deed: Deed;
+  readonly action: LabAction;
   readonly name: string;
   readonly onClose: () => void;
 }): ReactElement {
@@ -50,7 +50,7 @@ export function LabQuestion({
   const [typed, setTyped] = useState(name);
   const [refusal, setRefusal] = useState<string | null>(null);
   const run = async (): Promise<void> => {
-    const to = deed === 'Rename' ? typed.trim() : null;
+    const to = action === 'Rename' ? typed.trim() : null;
     const reason = to === name ? null : await tabs.move(name, to);
     if (reason !== null) return setRefusal(capital(reason));
     moveClusterDrafts(name, to);
@@ -58,15 +58,15 @@ export function LabQuestion({
   };
   return (
     <Dialog
-      label={`${deed} ${name}?`}
-      role={deed === 'Delete' ? 'alertdialog' : 'dialog'}
+      label={`${action} ${name}?`}
+      role={action === 'Delete' ? 'alertdialog' : 'dialog'}
       isOpen
       onClose={onClose}
       width={440}
-      confirm={{ children: `${deed} lab`, look: deed === 'Delete' ? 'danger' : 'primary', onClick: run }}
+      confirm={{ children: `${action} lab`, look: action === 'Delete' ? 'danger' : 'primary', onClick: run }}
     >
       <form className="grid gap-2 px-[22px] pb-[18px]" onSubmit={(event) => (event.preventDefault(), void run())}>
-        {deed === 'Rename' ? (
+        {action === 'Rename' ? (
           <TextField label="Name" autoFocus value={typed} onChange={setTyped} />
         ) : (
           <p className="text-ink-2">Its tasks, handlers and history are deleted for good. A project’s folder stays.</p>

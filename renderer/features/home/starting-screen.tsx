@@ -61,9 +61,7 @@ function Progress(): ReactElement {
     lab.steps.find((step) => step.state === 'running') ??
     lab.steps.findLast((step) => step.state === 'done');
   const logMember =
-    lab.plan.members
-      .map((member) => member.name)
-      .find((name) => active !== undefined && (active.id.includes(name) || active.title.includes(name))) ?? null;
+    lab.plan.members.map((member) => member.name).find((name) => active?.id.split(':').at(-1) === name) ?? null;
   return (
     <>
       <Headline>{isStopping ? 'Stopping your lab' : isFailed ? 'The lab did not start' : 'Starting your lab'}</Headline>

@@ -1,5 +1,6 @@
 /** Puts a member's refusal of a handler into plain words, and finds the field that it is about. */
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
+import { isErrorOf } from '../../../member/base/error-words.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { capital } from '../../state/selectors/words.ts';
 
@@ -7,6 +8,8 @@ export interface HandlerMistake {
   readonly message: string;
   /** `topic`, `id`, `kind`, `match`, or `options.` and an option's name. Undefined if it is about no single field. */
   readonly field?: string | undefined;
+  /** True if the change was refused because an owner of the topic doesn't respond. */
+  readonly isOwnerAway?: boolean | undefined;
 }
 
 const nameRule = 'Use only letters, numbers, hyphens, dots and underscores';
@@ -25,7 +28,7 @@ const knownMistakes: readonly (HandlerMistake & { readonly pattern: RegExp })[] 
 ];
 
 export function explainRefusal(error: string, { kind }: Pick<HandlerSpec, 'kind'>, member: string): HandlerMistake {
-  if (error.includes('topic owners')) return { message: error };
+  if (isErrorOf('owner-away', error)) return { message: error, isOwnerAway: true };
   if (/\bE(CONNREFUSED|CONNRESET|TIMEDOUT|HOSTUNREACH)\b/.test(error))
     return { message: `${member} is not responding.` };
 

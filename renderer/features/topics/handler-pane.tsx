@@ -125,7 +125,7 @@ export function HandlerPane({
         {saved !== null && read.ok && refusal === null && canChange && (
           <TestAlert handler={read.value} save={editing.isEdited ? editing.save : null} />
         )}
-        {refusal?.message.includes('topic owners') && (
+        {refusal?.isOwnerAway === true && (
           <div className="px-5 py-3.5 text-xs text-ink-2">
             <h3 className="mb-1 text-ink-3">Why every owner must respond</h3>
             Handlers belong to the whole cluster. An owner that missed this change would keep handling alerts the old

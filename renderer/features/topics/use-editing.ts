@@ -160,10 +160,10 @@ function useLastRefusal(key: string, text: string, isNew: boolean) {
     null,
   );
 
-  const refuse = (did: Refusal['did'], { message, field }: HandlerMistake, isOurs = false): false => {
+  const refuse = (did: Refusal['did'], { field, ...mistake }: HandlerMistake, isOurs = false): false => {
     // Only the form of a new handler has these two fields.
     const isInForm = isNew || (field !== 'id' && field !== 'topic');
-    setLast({ key, text, refusal: { did, message, isOurs, field: isInForm ? field : undefined } });
+    setLast({ key, text, refusal: { ...mistake, did, isOurs, field: isInForm ? field : undefined } });
     return false;
   };
 

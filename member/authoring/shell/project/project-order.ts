@@ -83,7 +83,7 @@ function allFindings(
 }
 
 function told(path: string, text: string, finding: FileFinding): ProjectFinding {
-  const { severity, rule, from, to, message, warnsLater, asksFor } = finding;
+  const { severity, rule, from, to, message, warnsLater, asksFor, unhandledTopic, scriptPath } = finding;
   const isPartial = rule === partlyRead;
   const line = to === 0 ? '' : `line ${placeOf(text, from).line}: `;
   return {
@@ -93,5 +93,7 @@ function told(path: string, text: string, finding: FileFinding): ProjectFinding 
     isPartial,
     warnsLater,
     asksFor,
+    unhandledTopic,
+    scriptPath,
   };
 }

@@ -172,7 +172,14 @@ export function withUnhandledTargets(file: CheckedFile, handledTopics: readonly 
   const findings = unhandled.map((topic) => {
     const from = Math.max(0, file.text.lastIndexOf(topic));
     const message = `Nobody is notified, because the topic ${topic} has no handlers. Add one, or use another topic.`;
-    return { severity: 'warning', rule: 'unhandled-topic', from, to: from + 1, message } as const;
+    return {
+      severity: 'warning',
+      rule: 'unhandled-topic',
+      from,
+      to: from + 1,
+      message,
+      unhandledTopic: topic,
+    } as const;
   });
   return { ...file, findings: [...file.findings, ...findings] };
 }

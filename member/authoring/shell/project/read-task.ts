@@ -321,13 +321,15 @@ function inSettings(
 ): readonly FileFinding[] {
   const foreign = inScript
     .filter(({ severity }) => severity === 'error' || script.kind === 'template')
-    .map(({ severity, rule, message, since, asksFor }) => {
+    .map(({ severity, rule, message, since, asksFor, unhandledTopic }) => {
       const text = script.kind === 'template' ? message.replace(/ If this script is a template.*/, '') : message;
       return {
         ...findingIn(source, text.replace(/ at line \d+, column \d+/, ''), severity, rule),
         message: `${script.path}: ${text}`,
         since,
         asksFor,
+        unhandledTopic,
+        scriptPath: script.path,
       };
     });
   const asTemplate = given.length === 0 ? undefined : scripts.compiled(script, null);

@@ -23,6 +23,8 @@ export interface FileFinding extends Finding {
   readonly key?: string | undefined;
   /** True for a note that is a warning in the newest version of a project. */
   readonly warnsLater?: true;
+  /** Set if it is about the script or template that this file uses. */
+  readonly scriptPath?: string;
 }
 
 export interface CheckedFile extends ProjectFile {
