@@ -50,7 +50,7 @@ export function accountFacts({ verdict, takenAway, named }: Account) {
 }
 
 function problemFacts(problem: Problem, { roots }: Verdict) {
-  const { explainedBy: _candidates, since, ...facts } = problem;
+  const { explainedBy: _candidates, facts: _forTitles, since, ...facts } = problem;
   const cause = roots.find(({ consequences }) => consequences.includes(problem));
   return { ...facts, since: isoTime(since), ...(cause && { causedBy: { code: cause.code, text: cause.text } }) };
 }

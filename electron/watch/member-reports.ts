@@ -62,7 +62,7 @@ function olderReport(sentences: readonly string[], isReady: boolean | null): Sho
 
 /** Converts a warning from the API's form to the page's. */
 export function reportedWarning(record: WarningRecord, since: number | null): ReportedWarning {
-  const { code, subjects, summary, detail = '', impact, effect, remedy, 'explained-by': explainedBy } = record;
+  const { code, subjects, summary, detail = '', impact, effect, remedy, facts, 'explained-by': explainedBy } = record;
   const hasMore = record['subject-count'] > subjects.length;
   return {
     code,
@@ -74,6 +74,7 @@ export function reportedWarning(record: WarningRecord, since: number | null): Re
     impact,
     effect,
     remedy,
+    ...(facts && { facts }),
     ...(explainedBy && { explainedBy }),
   };
 }

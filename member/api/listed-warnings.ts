@@ -27,7 +27,7 @@ function rankOf({ code, impact }: Warning): number {
 }
 
 function warningRecordOf(warning: Warning, shown: string, lastedMs: number): WarningRecord {
-  const { code, subjects, summary, text, explainedBy } = warning;
+  const { code, subjects, summary, text, facts, explainedBy } = warning;
   const { severity = 'warning', impact, effect, remedy } = { ...warningKinds[code], ...warning };
   return {
     code,
@@ -40,6 +40,7 @@ function warningRecordOf(warning: Warning, shown: string, lastedMs: number): War
     impact,
     effect,
     remedy,
+    ...(facts && { facts }),
     ...(explainedBy && { 'explained-by': [...explainedBy] }),
   };
 }

@@ -19,6 +19,8 @@ export const warningRecord = z.object({
   impact: z.enum(impacts).catch('risks'),
   effect: z.string(),
   remedy: z.string(),
+  /** See `WarningFacts`. Members before 0.11.0 have these only in the summary. */
+  facts: z.object({ source: z.string().exactOptional(), unit: z.string().exactOptional() }).exactOptional(),
   /** The warnings that may have caused it, each by its code and one subject. Missing if the member doesn't say. */
   'explained-by': z.array(z.object({ code: z.string(), name: z.string().exactOptional() })).exactOptional(),
 });

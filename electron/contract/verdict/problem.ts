@@ -2,6 +2,7 @@
 import { listed } from '../../../member/base/few-names.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
+import type { WarningFacts } from '../../../member/health/warnings/warning-kind.ts';
 import type { CauseName } from '../../../member/health/warnings/warning.ts';
 
 /** How much a problem matters, worst first. A `note` doesn't affect the verdict. */
@@ -21,6 +22,7 @@ export interface Problem {
   readonly detail: string;
   readonly effect: string;
   readonly remedy: string;
+  readonly facts?: WarningFacts;
   /** What may have caused it, if the member says so. */
   readonly explainedBy?: readonly CauseName[];
 }

@@ -14,6 +14,7 @@ const reportedWarning = z.object({
   impact: z.enum(impacts),
   effect: z.string(),
   remedy: z.string(),
+  facts: warningRecord.shape.facts,
   explainedBy: warningRecord.shape['explained-by'],
 });
 

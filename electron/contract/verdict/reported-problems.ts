@@ -3,6 +3,7 @@ import type { LabMember } from '../state.ts';
 import { isEnabled } from '../survey.ts';
 import { latestAnswerAt, witnessWarnings, type Witness } from './evidence.ts';
 import { deploymentMs, earliest, inList, problem, type Problem, type Weight } from './problem.ts';
+import { olderFacts } from './report-sentences.ts';
 import type { ReportedWarning } from './report.ts';
 
 type MemberWarning = ReportedWarning & { readonly member: string };
@@ -105,6 +106,7 @@ function mergeWarnings(
 ): Problem {
   const widest = group.reduce((most, next) => (next.subjects.length > most.subjects.length ? next : most));
   const { code, summary, impact, detail, effect, remedy, explainedBy } = widest;
+  const facts = widest.facts ?? olderFacts(widest);
   const members = [...new Set(group.map(({ member }) => member))];
   const subjects = [...new Set(group.flatMap((warning) => warning.subjects))];
   const since = earliest(group.map((warning) => warning.since));
@@ -127,6 +129,7 @@ function mergeWarnings(
     detail,
     effect,
     remedy,
+    ...(facts && { facts }),
     ...(explainedBy && { explainedBy }),
   });
 }

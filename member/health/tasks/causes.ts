@@ -3,7 +3,7 @@ import { ageText, lengthText } from '../../base/duration.ts';
 import { isErrorOf } from '../../base/error-words.ts';
 import { fewNames } from '../../base/few-names.ts';
 import { receiverName } from '../routes/route.ts';
-import { quiet, type Impact, type WarningKind } from '../warnings/warning-kind.ts';
+import { quiet, type Impact, type WarningFacts, type WarningKind } from '../warnings/warning-kind.ts';
 import { findIncompleteReceiver } from './incomplete.ts';
 import type { TaskRecord } from './record.ts';
 
@@ -32,6 +32,7 @@ export interface Wording {
   readonly impact?: Impact;
   readonly effect?: string;
   readonly remedy?: string;
+  readonly facts?: WarningFacts;
 }
 
 /** What one cause means, and how it is shown. */
@@ -272,7 +273,10 @@ export const causes = {
     ...silent,
     text: ({ source }) => `the data for ${source?.name} has stopped`,
     warning: noData,
-    wording: ({ source }) => ({ says: `the data for ${source?.name} has stopped` }),
+    wording: ({ source }) => ({
+      says: `the data for ${source?.name} has stopped`,
+      facts: { source: source?.name ?? '' },
+    }),
   },
   'source-gap': { ...silent, text: ({ source }) => `only the other members get data for ${source?.name}` },
   'behind-peers': {
@@ -434,6 +438,7 @@ function wordFailures({ failures }: TaskRecord): Wording {
 
   return {
     says: is(`failing on every ${unit}`),
+    ...(unit === 'query' && { facts: { unit } }),
     advice: `check ${suspect}`,
     remedy: `Check ${suspect}. ${errorPlace} has the error.`,
   };

@@ -38,3 +38,11 @@ export interface WarningKind {
  * doesn't list it.
  */
 export const quiet = { isQuiet: true, severity: 'none', id: (subject: string) => subject } as const;
+
+/** What a warning's summary says that its code and its subjects don't, so that the app need not read the sentence. */
+export interface WarningFacts {
+  /** The database whose data has stopped. */
+  readonly source?: string;
+  /** `query` if the tasks fail on their queries, and not on points. */
+  readonly unit?: string;
+}

@@ -1,6 +1,6 @@
 /** A member's warning. Its code and subjects identify it, so its words may change. `warnings.ts` says what each code means. */
 import { fewNames } from '../../base/few-names.ts';
-import type { Impact } from './warning-kind.ts';
+import type { Impact, WarningFacts } from './warning-kind.ts';
 import { warningKinds, type WarningCode } from './warnings.ts';
 
 export interface Warning {
@@ -15,6 +15,7 @@ export interface Warning {
   readonly idParts?: readonly string[];
   /** What people call the subjects, if that differs. */
   readonly names?: readonly string[];
+  readonly facts?: WarningFacts;
   /** These replace those of its code, if its cause needs that. */
   readonly impact?: Impact;
   readonly effect?: string;

@@ -1,4 +1,5 @@
 /** What the comparison of definitions can't see: file-only options, users, secrets and sideload files. */
+import { problemEvidence } from '../../../electron/contract/verdict/report-sentences.ts';
 import type { Problem } from '../../../electron/contract/verdict/problem.ts';
 import { getComparison } from '../../../member/api/routes/cluster.ts';
 import { getEffectiveConfig } from '../../../member/api/routes/config.ts';
@@ -11,7 +12,7 @@ import { listEntries } from '../../shared/services/entries.ts';
 import { compareFiles, differs, serviceTitle, type FileOption } from '../../shared/services/member-values.ts';
 import { unsyncableCodes } from '../../shared/verdict/known-differences.ts';
 import { useVerdict } from '../../shared/verdict/use-verdict.ts';
-import { problemEvidence, problemTitle } from '../../state/selectors/problem-words.ts';
+import { problemTitle } from '../../state/selectors/problem-words.ts';
 import { capital, listed } from '../../state/selectors/words.ts';
 import type { Row } from './rows.ts';
 

@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
-import { problemEvidence } from './problem-words.ts';
+import { groupConsequences } from './problem-words.ts';
+
+const problem = (code, facts) => ({ code, text: 'Any words.', subjects: [], facts });
 
 test.each([
-  [' (no field w); check the fields', 'no field w'],
-  ['; check the fields', ''],
-])('the evidence in "%s" leaves out the advice', (rest, evidence) => {
-  const summary = '1 task is failing on every point: cpu';
-  const problem = { text: `${summary}.`, detail: summary + rest, remedy: 'Check the fields. The log has the error.' };
-  expect(problemEvidence(problem)).toBe(evidence);
+  [[problem('no-data', { source: 'a' }), problem('no-data', { source: 'b' })], 'Data has stopped in 2 databases'],
+  [[problem('no-data', { source: 'a' }), problem('no-data', { source: 'a' })], 'Any words'],
+  [[problem('task-failing', { unit: 'query' })], 'Queries fail'],
+  [[problem('task-failing')], 'Any words'],
+])('the consequences %j have the title "%s"', (problems, title) => {
+  expect(groupConsequences(problems).map((group) => group.title)).toEqual([title]);
 });

@@ -15,19 +15,6 @@ export function problemTitle({ code, text, subjects: [name] }: Problem): string 
   return name === 'default' ? 'InfluxDB can’t be reached' : `InfluxDB “${name}” can’t be reached`;
 }
 
-/** The member's whole sentence, without what only repeats the problem or its remedy. */
-export function problemEvidence({ text, detail, remedy }: Problem): string {
-  const summary = text.replace(/( \(on [^()]*\))?\.$/, '');
-  const repeatsSummary = detail.toLowerCase().startsWith(summary.toLowerCase());
-  if (!repeatsSummary) return detail;
-
-  const rest = detail.slice(summary.length).replace(/^[:;,.]?\s*/, '');
-  if (remedy.toLowerCase().includes(rest.toLowerCase())) return '';
-
-  // A single task's error stands in brackets, before advice that the remedy has too.
-  return /^\((.*)\); [^()]*$/s.exec(rest)?.[1] ?? rest;
-}
-
 export interface AffectedTasks {
   readonly ids: readonly string[];
   /** True if there may be more than the members have named. */
@@ -79,9 +66,9 @@ export function groupConsequences(consequences: readonly Problem[]): readonly Co
 
   return Array.from(groups.values(), (problems) => {
     const [first] = problems;
-    const sourceCount = new Set(problems.map(({ text }) => /data for (\S+)/.exec(text)?.[1])).size;
+    const sourceCount = new Set(problems.map(({ facts }) => facts?.source)).size;
 
     if (sourceCount > 1) return { title: `Data has stopped in ${sourceCount} databases`, problems };
-    return { title: first.text.endsWith('failing on every query.') ? 'Queries fail' : problemTitle(first), problems };
+    return { title: first.facts?.unit === 'query' ? 'Queries fail' : problemTitle(first), problems };
   });
 }

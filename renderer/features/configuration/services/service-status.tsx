@@ -1,4 +1,5 @@
 /** Whether a service works, as far as its deliveries and the latest test show. */
+import { problemEvidence } from '../../../../electron/contract/verdict/report-sentences.ts';
 import { Check } from 'lucide-react';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { LabMember } from '../../../../electron/contract/state.ts';
@@ -9,7 +10,6 @@ import type { Service } from '../../../shared/services/member-values.ts';
 import { testWords, useSendTest } from '../../../shared/services/service-test.tsx';
 import { useVerdict } from '../../../shared/verdict/use-verdict.ts';
 import { VerdictGlyph } from '../../../shared/verdict/verdict-glyph.tsx';
-import { problemEvidence } from '../../../state/selectors/problem-words.ts';
 import { listed, hourMinute } from '../../../state/selectors/words.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { Dialog } from '../../../ui/dialog.tsx';

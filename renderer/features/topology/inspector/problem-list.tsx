@@ -2,6 +2,7 @@
 import { ChevronDown, ChevronRight, FileCode, SlidersHorizontal, Split } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { inList, type Problem, type Weight } from '../../../../electron/contract/verdict/problem.ts';
+import { problemEvidence } from '../../../../electron/contract/verdict/report-sentences.ts';
 import { isFromChronograf } from '../../../../member/base/rule-name.ts';
 import { useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
 import { goTo, openSearch, openTask, openTopic } from '../../../shared/app/session.ts';
@@ -13,7 +14,6 @@ import { VerdictGlyph } from '../../../shared/verdict/verdict-glyph.tsx';
 import {
   affectedTasks,
   groupConsequences,
-  problemEvidence,
   problemTitle,
   taskCountText,
   type ConsequenceGroup,
