@@ -13,48 +13,116 @@ export function hasMod(event: Pick<KeyboardEvent, 'ctrlKey' | 'metaKey'>): boole
   return isMac ? event.metaKey : event.ctrlKey;
 }
 
-export interface KeyLine {
-  readonly keys: string;
+interface KeyLine {
+  /** The keys, or several alternatives. */
+  readonly keys: readonly string[];
   readonly does: string;
 }
 
-export const keyTable: readonly KeyLine[] = [
-  { keys: 'Ctrl K', does: 'command palette, also in a terminal (or Ctrl Shift P)' },
-  { keys: 'F1', does: 'the manual' },
-  { keys: 'Ctrl 1 … 7', does: 'go to a screen, in sidebar order' },
-  { keys: 'Ctrl O', does: 'open a film, a lab profile or a scenario' },
-  { keys: 'Ctrl Tab', does: 'next lab (in the desktop window)' },
-  { keys: 'Ctrl W', does: 'close the tab; its lab keeps running (in the desktop window)' },
-  { keys: 'Ctrl Shift C, Ctrl Shift V', does: 'copy and paste in a terminal' },
-  { keys: 'Alt Enter', does: 'in a terminal: take the dock’s whole width, or give it back' },
-  { keys: 'Ctrl J', does: 'open or close the dock' },
-  { keys: 'Ctrl I', does: 'open or close the inspector' },
-  { keys: 'Ctrl Alt 1 … 9', does: 'open the terminal of that member' },
-  { keys: 'Ctrl Z', does: 'undo the last fault' },
-  { keys: 'Ctrl Shift H', does: 'heal all faults' },
-  { keys: 'F6, Shift F6', does: 'next or previous part of the window' },
-  { keys: 'Alt Left, Alt Right', does: 'previous or next screen, except in a text field' },
-  { keys: 'arrows on the map', does: 'go to the nearest member or link' },
-  { keys: 'Enter, F, Esc', does: 'on the map: open Details, go to the fault switches, deselect' },
-  { keys: 'arrows on a switch', does: 'Up and Down choose the fault, Left and Right its target' },
-  { keys: 'Space, Enter, Ctrl C', does: 'on a switch: flip it, edit its value, copy its command' },
-  { keys: 'X, Z, P, D, A, B', does: 'in Faults: crash, freeze, stop, no data, clock ahead, clock behind' },
-  { keys: 'C, S, L, I, R, H', does: 'in Faults: cut, delay, loss, partition the member off, restart it, heal' },
-  { keys: 'Ctrl S', does: 'save the script that is being edited' },
-  { keys: 'Ctrl Shift O', does: 'open a folder of scripts' },
-  { keys: 'Ctrl .', does: 'apply the fix for the nearest warning' },
-  { keys: 'Ctrl Shift F', does: 'format the script' },
-  { keys: 'Esc, then Tab', does: 'leave an editor, where Tab indents' },
-  { keys: 'Left, Right, Space', does: 'on the playhead: previous or next observation, play or pause' },
-  { keys: 'Page Down, Page Up', does: 'on the playhead: one minute back or forward' },
-  { keys: 'Home, End, Esc', does: 'in the past: start of the journal, back to live' },
-  { keys: 'Up, Down, Enter', does: 'in the logs: choose a line, show its moment' },
-  { keys: 'A, S, Del, Space', does: 'in Firing: acknowledge, silence, clear, select several' },
-  { keys: 'N', does: 'in Firing and Silences: new silence' },
-  { keys: 'Ctrl F', does: 'filter this screen' },
-  { keys: 'F11, Ctrl Shift E', does: 'presenter mode' },
-  { keys: 'Right, Left', does: 'while presenting: next or previous step' },
-  { keys: '?', does: 'show this table' },
+export interface KeyGroup {
+  /** Where these keys work. */
+  readonly title: string;
+  readonly lines: readonly KeyLine[];
+}
+
+export const keyGroups: readonly KeyGroup[] = [
+  {
+    title: 'Everywhere',
+    lines: [
+      { keys: ['Ctrl K', 'Ctrl Shift P'], does: 'command palette' },
+      { keys: ['Ctrl 1 … 7'], does: 'go to a screen, in sidebar order' },
+      { keys: ['Alt Left', 'Alt Right'], does: 'previous or next screen' },
+      { keys: ['F6', 'Shift F6'], does: 'next or previous part of the window' },
+      { keys: ['Ctrl F'], does: 'filter this screen' },
+      { keys: ['Ctrl J'], does: 'open or close the dock' },
+      { keys: ['Ctrl I'], does: 'open or close the inspector' },
+      { keys: ['F1'], does: 'the manual' },
+      { keys: ['?'], does: 'this list' },
+    ],
+  },
+  {
+    title: 'Tabs and files',
+    lines: [
+      { keys: ['Ctrl Tab'], does: 'next tab (desktop app)' },
+      { keys: ['Ctrl W'], does: 'close the tab, but not its lab (desktop app)' },
+      { keys: ['Ctrl O'], does: 'open a film, a lab profile or a scenario' },
+      { keys: ['Ctrl Shift O'], does: 'open a folder of scripts' },
+    ],
+  },
+  {
+    title: 'On the map',
+    lines: [
+      { keys: ['Arrows'], does: 'nearest member or link' },
+      { keys: ['Enter'], does: 'open Details' },
+      { keys: ['F'], does: 'go to the fault switches' },
+      { keys: ['Esc'], does: 'deselect' },
+      { keys: ['Ctrl Z'], does: 'undo the last fault' },
+      { keys: ['Ctrl Shift H'], does: 'heal all faults' },
+    ],
+  },
+  {
+    title: 'On a fault switch',
+    lines: [
+      { keys: ['Up', 'Down'], does: 'choose the fault' },
+      { keys: ['Left', 'Right'], does: 'choose its target' },
+      { keys: ['Space', 'Enter'], does: 'flip it, or edit its value' },
+      { keys: ['Ctrl C'], does: 'copy its command' },
+      { keys: ['X', 'Z', 'P'], does: 'crash, freeze, stop' },
+      { keys: ['D', 'A', 'B'], does: 'no data, clock ahead, clock behind' },
+      { keys: ['C', 'S', 'L'], does: 'cut, delay, loss' },
+      { keys: ['I', 'R', 'H'], does: 'partition, restart, heal' },
+    ],
+  },
+  {
+    title: 'In Alerts',
+    lines: [
+      { keys: ['A', 'S', 'Del'], does: 'acknowledge, silence, clear' },
+      { keys: ['Space'], does: 'select several' },
+      { keys: ['N'], does: 'new silence' },
+    ],
+  },
+  {
+    title: 'In an editor',
+    lines: [
+      { keys: ['Ctrl S'], does: 'save the script' },
+      { keys: ['Ctrl Shift F'], does: 'format the script' },
+      { keys: ['Ctrl .'], does: 'fix the nearest warning' },
+      { keys: ['Esc, then Tab'], does: 'leave the editor' },
+    ],
+  },
+  {
+    title: 'Terminals',
+    lines: [
+      { keys: ['Ctrl Alt 1 … 9'], does: 'open that member’s terminal' },
+      { keys: ['Ctrl Shift C'], does: 'copy' },
+      { keys: ['Ctrl Shift V'], does: 'paste' },
+      { keys: ['Alt Enter'], does: 'take the whole width, or give it back' },
+    ],
+  },
+  {
+    title: 'On the playhead',
+    lines: [
+      { keys: ['Left', 'Right'], does: 'previous or next observation' },
+      { keys: ['Space'], does: 'play or pause' },
+      { keys: ['Page Down', 'Page Up'], does: 'a minute back or forward' },
+      { keys: ['Home'], does: 'start of the journal' },
+      { keys: ['End', 'Esc'], does: 'back to live' },
+    ],
+  },
+  {
+    title: 'In the logs',
+    lines: [
+      { keys: ['Up', 'Down'], does: 'choose a line' },
+      { keys: ['Enter'], does: 'show its moment' },
+    ],
+  },
+  {
+    title: 'Presenting',
+    lines: [
+      { keys: ['F11', 'Ctrl Shift E'], does: 'start or stop' },
+      { keys: ['Right', 'Left'], does: 'next or previous step' },
+    ],
+  },
 ];
 
 /** True in fields, editors and terminals, where letters are text and not shortcuts. */
