@@ -60,6 +60,9 @@ const inStatusGap = {
   right: 'anchor(--status-gap right)',
 };
 
+/** A toast keeps this far from the window's edge, so that its border and its shadow are whole. */
+const edgeOffset = { top: 8, bottom: 6, left: 0, right: 0 };
+
 /**
  * Shows toasts at the given edge of the surrounding element. At the bottom, they appear in the gap in the middle of the
  * status bar, so they normally cover no status text or buttons. They are right-aligned in that gap, so that Undo
@@ -74,8 +77,8 @@ export function Notes({ edge }: { readonly edge: 'top' | 'bottom' }): ReactEleme
       <Toaster
         position={`${edge}-center`}
         visibleToasts={2}
-        offset={0}
-        mobileOffset={0}
+        offset={edgeOffset}
+        mobileOffset={edgeOffset}
         gap={4}
         expand
         toastOptions={{
@@ -104,12 +107,12 @@ function NoteCard({ note, onClose }: { readonly note: Note; readonly onClose: ()
       data-region="note"
       style={{ pointerEvents: 'auto' }}
       className={classes(
-        'flex min-h-[30px] max-w-full items-center gap-2 rounded-md bg-overlay py-px pr-1 pl-3',
+        'flex min-h-[30px] max-w-full items-center gap-2 rounded-md bg-overlay pr-1 pl-3',
         'font-sans text-xs text-ink-1 shadow-menu',
       )}
     >
       {icon !== undefined && <Icon of={icon} size={14} className={inks[tone]} />}
-      <div className="min-w-0 py-1">
+      <div className="min-w-0 py-1.5">
         <span>
           <b className="font-semibold">{title}</b> {text !== undefined && <span className="text-ink-2">{text}</span>}
         </span>

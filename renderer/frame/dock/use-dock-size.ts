@@ -14,13 +14,13 @@ const pastPx = 300;
 const screenPx = 244;
 
 /** The header, the headline, and 296 px for the map. */
-const mapPx = 392;
+const mapPx = 400;
 
 /** An editor keeps 15 lines below the header and its own bar, and a rule's view its headline and its chart. */
 const editorPx = 448;
 
 /** A lesson's card needs more room than the map beside it. In a slim window, it lies below the map. */
-const lessonPx = { beside: 440, below: 560 };
+const lessonPx = { beside: 448, below: 568 };
 
 /** A student works in the terminals, so they get twelve lines before the map gets its room. */
 const exerciseTerminals = 'min(310px, 100% - 48px)';

@@ -48,7 +48,7 @@ export function StoryLine(): ReactElement {
       <div
         className={classes(
           // Two lines are as high as one, so that a fault's news doesn't move the switches under the pointer.
-          'flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 px-5 py-0.5 text-md leading-[19px] tracking-[-.006em]',
+          'flex min-h-13 shrink-0 items-center gap-3 border-b border-line-1 px-5 py-1.5 text-md leading-[19px] tracking-[-.006em]',
           isPast && 'bg-focus-soft',
           !isPast && story.tone === 'wrong' && (story.glyph === 'failing' ? 'bg-dead-soft' : 'bg-suspect-soft'),
         )}
