@@ -30,6 +30,7 @@ import { KeyTable } from './key-table.tsx';
 import { LabFrame } from './lab-frame.tsx';
 import { LoginLimits } from './login-limits.tsx';
 import { Palette } from './palette/palette.tsx';
+import { PaletteRecordings } from './palette/palette-recordings.tsx';
 import { Presenter } from './presenter/presenter.tsx';
 import { RemoveDialog } from './remove-dialog.tsx';
 import { Sidebar } from './sidebar/sidebar.tsx';
@@ -158,6 +159,7 @@ function Layout({ isLabRunning }: { readonly isLabRunning: boolean }): ReactElem
       <RemoveDialog />
       <StopDialog />
       <ConnectionDialogs />
+      {isLabOpen && <PaletteRecordings />}
       {isLabOpen && <UnfinishedChanges />}
       <OpenQuestion />
       <ConfirmDialog />

@@ -2,6 +2,8 @@ import { screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { session } from '../../shared/app/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
+// The app lazy-loads this dialog, and the test's clock is frozen.
+import '../../features/tasks/recordings/recordings-dialog.tsx';
 
 const palette = () => screen.getByRole('dialog', { name: 'Command palette' });
 const titles = () =>
@@ -102,4 +104,21 @@ test('finds the members and tasks of a read-only connection, without actions', a
   expect(titles()).toEqual(['deadman_hosts']);
   await user.keyboard('{Enter}');
   expect(session.getState()).toMatchObject({ screen: 'tasks', task: 'deadman_hosts' });
+});
+
+test('finds the recordings for "record", and opens them on a task’s page', async () => {
+  const { user, pass } = await renderLab('topology');
+  await user.keyboard('{Control>}k{/Control}record');
+  await pass(50);
+  expect(titles()).toEqual(['Recordings']);
+  await user.keyboard('{Enter}');
+  await pass(1_000);
+  expect(screen.getByRole('dialog', { name: 'Recordings' }).textContent).toContain('Record the stream');
+  expect(session.getState()).toMatchObject({ screen: 'tasks', task: expect.any(String) });
+});
+
+test('the shortcuts are grouped by where they work', async () => {
+  const { user } = await renderLab('topology');
+  await user.keyboard('?');
+  expect(screen.getByRole('table', { name: 'In an editor' }).textContent).toContain('save the scriptCtrl S');
 });

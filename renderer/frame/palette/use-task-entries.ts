@@ -2,7 +2,7 @@
  * The command palette's entries for tasks. The host's state doesn't include tasks, so they are fetched from the members
  * when the palette opens.
  */
-import { FileCode2, FolderOpen, Pause, Play, Plus, RotateCw, Trash2, type LucideIcon } from 'lucide-react';
+import { CircleDot, FileCode2, FolderOpen, Pause, Play, Plus, RotateCw, Trash2, type LucideIcon } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTaskActions, type TaskActions } from '../../features/tasks/life/use-task-actions.ts';
 import { taskRows, type TaskRow } from '../../features/tasks/task-rows.ts';
@@ -16,6 +16,7 @@ import { factsOf } from '../../shared/tasks/task-facts.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { counted } from '../../state/selectors/words.ts';
 import type { PaletteEntry } from './palette-entry.ts';
+import { openRecordings } from './palette-recordings.tsx';
 
 const newTask: PaletteEntry = {
   id: 'tasks.new',
@@ -39,6 +40,7 @@ export function useTaskEntries(): readonly PaletteEntry[] {
   const canChange = useCanChange();
   const isPast = useIsPast();
   const isListShown = useSession((state) => state.isListShown);
+  const openedTask = useSession((state) => state.task);
   const actions = useTaskActions();
 
   const hasTasks = !isListShown && !isPast && host.lab.status === 'running';
@@ -55,7 +57,11 @@ export function useTaskEntries(): readonly PaletteEntry[] {
   };
 
   const showEntries = rows.map((row) => showEntry(row, commandFor(row)));
-  if (!hasTasks || !canChange) return showEntries;
+
+  // One entry is enough, because recordings belong to no task. It is for the open task, or else the first.
+  const recordedFor = rows.find(({ id }) => id === openedTask) ?? rows[0];
+  const recordings = recordedFor === undefined ? [] : [recordingsEntry(recordedFor, canChange)];
+  if (!hasTasks || !canChange) return [...recordings, ...showEntries];
 
   // Offer no actions until all members have responded. Otherwise an action could skip a member that has the task.
   const completeRows = catalogs.size < answering.length ? [] : rows;
@@ -63,6 +69,7 @@ export function useTaskEntries(): readonly PaletteEntry[] {
   return [
     newTask,
     ...(host.connection === null ? [openFolder] : []),
+    ...recordings,
     ...showEntries,
     ...completeRows.flatMap((row) => actionEntries(row, actions, commandFor(row))),
   ];
@@ -70,6 +77,17 @@ export function useTaskEntries(): readonly PaletteEntry[] {
 
 /** Builds a `kapacitor` command that ends with the task's ID. */
 type TaskCommand = (...words: readonly string[]) => string;
+
+function recordingsEntry({ model }: TaskRow, canRecord: boolean): PaletteEntry {
+  return {
+    id: 'tasks.recordings',
+    group: 'Tasks',
+    icon: CircleDot,
+    title: 'Recordings',
+    detail: canRecord ? 'record the stream or a query, and replay it' : 'replay recorded data',
+    run: () => openRecordings(model),
+  };
+}
 
 function showEntry({ id, model }: TaskRow, command: TaskCommand): PaletteEntry {
   const { name } = factsOf(model);
