@@ -66,10 +66,20 @@ function stateOf(alert: FiringAlert): AlertState {
 const isAttended = ({ state }: Firing): boolean =>
   state === 'stale' || state === 'silenced' || state === 'acknowledged';
 
+/**
+ * The shared alerts that some member can still end. Those are not stale, whatever another member says. One that has
+ * just joined may lack the task, and may not have asked the others yet.
+ */
+function endableKeys(lists: ReadonlyMap<string, { readonly alerts: readonly FiringAlert[] }>): ReadonlySet<string> {
+  const alerts = [...lists.values()].flatMap((list) => list.alerts);
+  return new Set(alerts.filter(({ stale, local }) => stale !== true && local !== true).map(firingKey));
+}
+
 /** An alert fires if any member says so. Sorted by failing delivery, level, unattended first, and then newest first. */
 export function mergeFiring(
   lists: ReadonlyMap<string, { readonly alerts: readonly FiringAlert[] }>,
 ): readonly Firing[] {
+  const endable = endableKeys(lists);
   const found = new Map<
     string,
     { alert: FiringAlert; highest: FiringAlert; member: string; readonly levels: Record<string, FiringLevel> }
@@ -85,7 +95,8 @@ export function mergeFiring(
         if (severity[alert.level] > severity[known.highest.level]) known.highest = alert;
       }
     }
-  const all = Array.from(found, ([key, { alert, highest, member, levels }]): Firing => {
+  const all = Array.from(found, ([key, { alert: reported, highest, member, levels }]): Firing => {
+    const alert = reported.stale === true && endable.has(key) ? { ...reported, stale: false } : reported;
     const { level, message } = highest.level === alert.level ? alert : highest;
     const own = { key, sinceMs: Date.parse(alert.since), state: stateOf(alert), levels, member };
     return Object.assign(own, alert, { level, message });

@@ -71,3 +71,11 @@ test('an alert has reached no owner only if no owner lists its level', () => {
   expect(merged(stranded, reports.delivered).state).toBe('delivered');
   expect(merged(stranded, { ...reports.delivered, level: 'WARNING' }).state).toBe('no-owner');
 });
+
+test.each([
+  ['one member can end it', [{ stale: true }, {}], 'delivered'],
+  ['no member can end it', [{ stale: true }, { stale: true }], 'stale'],
+  ['each member has its own', [{ stale: true, local: true }, { local: true }], 'stale'],
+])('an alert that a member calls stale, if %s', (_, parts, state) => {
+  expect(merged(...parts.map((part) => ({ delivery: 'delivered', ...part }))).state).toBe(state);
+});
