@@ -3,7 +3,11 @@ import { Send, Snowflake } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { deliveryState, type Firing } from '../../../../member/api/firing-account.ts';
 import { forwardingKinds } from '../../../../member/base/history-words.ts';
-import { counted, listed } from '../../../state/selectors/words.ts';
+import { firingLists } from '../../../shared/alerts/use-firing.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useLives } from '../../../shared/api/use-source.ts';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
+import { age, counted, listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Fold } from '../../../ui/fold.tsx';
@@ -63,13 +67,18 @@ export function AlertDelivery({ alert, past, actions }: DeliveryProps): ReactEle
       options={topic?.handlers?.find(({ id }) => id === report.id)?.options}
       isBad={report.isFailing}
     >
-      {report.note && <p>{report.note}</p>}
+      {report.note && (
+        <p>
+          <Named text={report.note} />
+        </p>
+      )}
       {sendAgain(report)}
     </HandlerItem>
   );
 
   return (
     <div className="grid gap-1.5">
+      <DetailsAge alert={alert} past={past} />
       {Array.from(states, (one) => (
         <p key={one} className={classes('flex items-center gap-2', stateLooks[one][1])}>
           <Icon of={stateLooks[one][0]} size={13} className="shrink-0" /> {stateText({ ...alert, state: one }, now)}
@@ -92,9 +101,33 @@ export function AlertDelivery({ alert, past, actions }: DeliveryProps): ReactEle
         </Fold>
       )}
       {!topic?.handlers && !topic?.error && <p className="text-ink-2">Reading the topic’s handlers</p>}
-      {topic?.error && <p className="text-ink-2">The topic’s handlers could not be read: {topic.error}</p>}
+      {!topic?.handlers && topic?.error && (
+        <p className="text-ink-2">The topic’s handlers could not be read: {topic.error}</p>
+      )}
       {error !== null && <p className="text-ink-2">The history could not be read: {error}</p>}
-      {notAsked.length > 0 && <p className="text-suspect">{listed(notAsked)} could not be asked.</p>}
+      {notAsked.length > 0 && (
+        <p className="text-suspect">
+          <Named text={listed(notAsked)} /> could not be asked.
+        </p>
+      )}
     </div>
   );
+}
+
+/** Appears while the details are kept from an earlier reading, and gives the age of the oldest part. */
+function DetailsAge({
+  alert: { member },
+  past,
+}: {
+  readonly alert: Firing;
+  readonly past: AlertPast;
+}): ReactElement | null {
+  const now = useNow(1000);
+  const list = useLives(firingLists, [member]).get(member);
+  const isLost = useAnswering().length === 0;
+  if (!isLost && !past.isOutdated) return null;
+
+  const times = [list?.readAt, past.readAt, past.topic?.readAt].filter((time) => typeof time === 'number');
+  const ageMs = now - Math.min(now, ...times);
+  return <p className="num font-medium text-suspect">These details were read {age(ageMs)} ago.</p>;
 }

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react';
+import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { renderLab } from '../../../testing/render-lab.tsx';
 // The app lazy-loads this view, and the test's clock is frozen.
@@ -15,4 +15,72 @@ test('a lost connection says when nothing was firing, and not that nothing is', 
   await pass(20_000);
   expect(screen.queryByText('Nothing is firing')).toBeNull();
   expect(screen.getByText(/^Nothing was firing \d+ s ago/)).toBeTruthy();
+});
+
+test('a lost connection keeps an alert’s handlers and level changes, and says how old they are', async () => {
+  const { host, pass, user } = await renderLab('remote-well', { screen: 'alerts' });
+  const since = '2026-11-25T00:00:00Z';
+  const alerts = ['cpu', 'disk'].map((topic) => ({
+    topic,
+    id: topic,
+    level: 'CRITICAL',
+    message: '',
+    since,
+    delivery: 'unknown',
+  }));
+  const request = host.bridge.request.bind(host.bridge);
+  let isLost = false;
+  host.bridge.request = async (name, input) => {
+    const path = input?.path ?? '';
+    if (isLost && path !== '') return { ok: false, error: { code: 'unreachable', message: 'no route', details: null } };
+
+    const id = /[?&]id=(\w+)/.exec(path)?.[1];
+    const entry = {
+      kind: 'change',
+      topic: id,
+      id,
+      level: 'CRITICAL',
+      'previous-level': 'OK',
+      time: since,
+      'event-time': since,
+    };
+    const rest = {
+      key: id,
+      task: id,
+      tags: {},
+      message: '',
+      outcome: 'accepted',
+      handlers: [],
+      repeats: 0,
+      'held-repeats': 0,
+    };
+    const bodies = [
+      [path === '/alerts/firing', { alerts }],
+      [path.endsWith('/handlers'), { handlers: [{ id: 'pager', kind: 'post', options: {}, match: '' }] }],
+      [id !== undefined, { entries: [{ ...entry, ...rest }], next: null, oldest: null, members: {}, 'not-asked': [] }],
+    ];
+    const body = bodies.find(([applies]) => applies)?.[1];
+    return body ? { ok: true, value: { status: 200, body: JSON.stringify(body) } } : request(name, input);
+  };
+  const choose = async (key) => {
+    screen.getByRole('treegrid').focus();
+    await user.keyboard(key);
+    await pass(4_000);
+    await pass(1_000);
+  };
+  await pass(3_000);
+  await choose('{End}');
+  await choose('{ArrowUp}');
+
+  isLost = true;
+  for (const member of host.cluster.state.members)
+    host.cluster.set({ part: 'member', value: { ...member, process: 'unreachable' } });
+  await pass(20_000);
+  await choose('{End}');
+
+  const details = within(screen.getByLabelText('Firing alert'));
+  expect(details.getByRole('list', { name: 'Handlers' }).textContent).toContain('pager');
+  expect(details.getByRole('list', { name: 'Level changes' }).textContent).toContain('CRITICAL');
+  expect(details.getByText(/^These details were read \d+ s ago/)).toBeTruthy();
+  expect(details.queryByText(/no route/)).toBeNull();
 });

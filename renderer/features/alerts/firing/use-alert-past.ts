@@ -19,6 +19,11 @@ export interface AlertPast {
   /** The member whose history this is. Null if the changes are only those that the app has seen. */
   readonly keeper: string | null;
   readonly notAsked: readonly string[];
+  /** When the history was read. Null if it has not been. */
+  readonly readAt: number | null;
+  /** True if the history or the handlers are from an earlier reading, because the latest has failed. */
+  readonly isOutdated: boolean;
+  /** Why the history can't be read. Null if an earlier answer is shown. */
   readonly error: string | null;
   readonly topic: TopicHandlers | undefined;
 }
@@ -36,7 +41,10 @@ export function useAlertPast(alert: Firing, members: readonly string[]): AlertPa
   const query = { topic, id };
   // What was read before the level changed would describe an earlier message.
   const history = useHistory(areOriginals ? [] : [member, ...others], query, everyMs.history, `${level} ${since}`);
-  const { answer, error } = history;
+  const { answer } = history;
+  const readAt = answer?.at ?? null;
+  const error = answer === null ? history.error : null;
+  const isOutdated = (answer !== null && history.error !== null) || Boolean(read?.handlers && read.error);
   const nameOf = useNameOf(answer?.page.members);
   const changes = answer?.page.entries.toReversed().flatMap((entry) =>
     // An ID with a star also finds other alerts.
@@ -52,9 +60,9 @@ export function useAlertPast(alert: Firing, members: readonly string[]): AlertPa
   const hasNone = history.isAbsent || areOriginals;
   // During an upgrade, the history lacks what the older members have sent.
   const hasGap = notAsked.length > 0 && changes?.some((change) => isCurrent(change, alert)) === false;
-  const events = useHost((host) => (hasNone || hasGap ? host.alerts : null));
+  const events = useHost((host) => (hasNone || hasGap || error !== null ? host.alerts : null));
   const seen = seenChanges(events ?? [], alert, read?.handlers ?? []);
   if (hasNone || seen.some((change) => isCurrent(change, alert)))
-    return { changes: seen, keeper: null, notAsked, error, topic: read };
-  return { changes: changes ?? null, keeper: answer?.member ?? null, notAsked, error, topic: read };
+    return { changes: seen, keeper: null, notAsked, readAt, isOutdated, error, topic: read };
+  return { changes: changes ?? null, keeper: answer?.member ?? null, notAsked, readAt, isOutdated, error, topic: read };
 }

@@ -65,9 +65,12 @@ function useFirstAnswer<Page>(
   const errors = members.map((member) => lives.get(member)?.error ?? null);
   const needed = errors.indexOf(null) + 1 || members.length;
   if (needed !== count) setCount(needed);
-  const answers = [...lives].flatMap(([member, { value: page, readAt: at }]) =>
-    page === null || at === null || at < settled.at ? [] : [{ page, member, at }],
-  );
+  const answers = [...lives].flatMap(([member, { value: page, readAt: at, error }]) => {
+    if (page === null || at === null) return [];
+
+    // An answer from before the search counts only while its member can't give a newer one.
+    return at >= settled.at || error?.code === 'unreachable' ? [{ page, member, at }] : [];
+  });
   const [newest] = answers.toSorted((a, b) => b.at - a.at);
   // An answer outlasts the member that gave it.
   if (newest !== undefined && newest.at > (settled.answer?.at ?? 0)) setSettled({ ...settled, answer: newest });

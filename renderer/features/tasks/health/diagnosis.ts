@@ -168,3 +168,10 @@ function* definitionProblems(evidence: Evidence): Iterable<Diagnosis> {
 
   if (isEditedSinceLoad) yield { kind: 'loaded', text: 'the next reload will undo its last edit.' };
 }
+
+/** Marks a diagnosis that was made before the connection was lost. An old "no problem" is no proof of health. */
+export function asKnownAt(diagnosis: Diagnosis, time: string): Diagnosis {
+  if (diagnosis.kind === 'well')
+    return { kind: 'unknown', text: `Health is unknown. At ${time}, no problem was found.` };
+  return { ...diagnosis, text: `${diagnosis.text} (As of ${time}.)` };
+}

@@ -1,6 +1,7 @@
 /** What the judge has found about each task: from a member that judges its own, and otherwise from the app's survey. */
 import { useMemo } from 'react';
 import type { Reading } from '../../../../electron/contract/firing.ts';
+import type { LabMember } from '../../../../electron/contract/state.ts';
 import { listTasks } from '../../../../member/api/routes/tasks.ts';
 import type { ReportedReceiver, TaskFindings } from '../../../../member/api/task-health.ts';
 import { ok } from '../../../../member/base/result.ts';
@@ -54,20 +55,43 @@ export function useFindingsSource(): SharedSource<Findings> {
   return areHidden === true ? findingsWithReceivers : plainFindings;
 }
 
-/** The responding members that judge their own tasks. */
-export function useJudging(): readonly string[] {
-  const members = useHost((host) => host.members);
-  return useStable(
-    members.flatMap(({ name, process, report }) => (process === 'running' && report?.tasks?.states ? name : [])),
+/** Whether no member of a connection responds. */
+function useIsLost(): boolean {
+  return useHost(
+    ({ connection, members }) => connection !== null && members.every(({ process }) => process !== 'running'),
   );
 }
 
-/** By the member's name. One that does not respond is missing. */
+/** The members whose findings count: those that respond, or all of them while the connection is lost. */
+function useReporting(): readonly LabMember[] {
+  const members = useHost((host) => host.members);
+  return useIsLost() ? members : members.filter(({ process }) => process === 'running');
+}
+
+/** Those of them that judge their own tasks. */
+export function useJudging(): readonly string[] {
+  return useStable(useReporting().flatMap(({ name, report }) => (report?.tasks?.states ? name : [])));
+}
+
+/** While the connection is lost: when the oldest of the findings that are still shown was read. Otherwise null. */
+export function useKeptFindingsAt(): number | null {
+  const isLost = useIsLost();
+  const judging = useJudging();
+  const surveyTimes = useReporting().flatMap(({ survey, seenAt }) => (survey?.error === null ? (seenAt ?? []) : []));
+  const readTimes = usePicked(useFindingsSource(), (lives) =>
+    isLost ? judging.flatMap((name) => lives.get(name)?.readAt ?? []) : [],
+  );
+
+  const times = [...surveyTimes, ...readTimes];
+  return isLost && times.length > 0 ? Math.min(...times) : null;
+}
+
+/** By the member's name. One that does not respond is missing, unless none does. */
 export function useFindings(): ReadonlyMap<string, Findings> {
   const judged = useValues(useFindingsSource(), useJudging());
   const surveyed = useStable(
-    useHost((host) => host.members).flatMap(({ name, process, survey }) =>
-      process === 'running' && survey?.error === null
+    useReporting().flatMap(({ name, survey }) =>
+      survey?.error === null
         ? {
             name,
             tasks: survey.tasks.map(({ id, findings, isInputUnseen }) => ({ id, health: findings, isInputUnseen })),

@@ -6,13 +6,15 @@ import { taskFigures } from '../../../shared/api/task-figures.ts';
 import { useAnswering, type Live } from '../../../shared/api/use-live.ts';
 import { useLives, useValues } from '../../../shared/api/use-source.ts';
 import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
+import { dayAndTime } from '../../../state/selectors/words.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import { useScriptSharing } from '../editor/use-script-sharing.ts';
 import { loadedDefinitions, notReported } from '../loaded-definitions.ts';
 import { taskRows } from '../task-rows.ts';
+import { asKnownAt } from './diagnosis.ts';
 import { healthRows, type HealthRow } from './health-rows.ts';
-import { useFindings, useFindingsSource, useJudging } from './use-findings.ts';
+import { useFindings, useFindingsSource, useJudging, useKeptFindingsAt } from './use-findings.ts';
 
 /** Infinite if none has been read. */
 const oldestOf = (lives: readonly Live<unknown>[]): number =>
@@ -36,7 +38,19 @@ export function useOldestReading(members: readonly string[]): number {
 export function useHealth(members: readonly string[]): readonly HealthRow[] | null {
   const rows = useRows(members);
   const isExercise = useHost(({ exercise }) => exercise !== undefined);
-  return useMemo(() => (isExercise ? rows && rows.map(withoutDiagnoses) : rows), [isExercise, rows]);
+  const keptAt = useKeptFindingsAt();
+
+  return useMemo(() => {
+    if (rows === null) return null;
+    if (isExercise) return rows.map(withoutDiagnoses);
+    return keptAt === null ? rows : rows.map((row) => withTime(row, keptAt));
+  }, [isExercise, keptAt, rows]);
+}
+
+function withTime(row: HealthRow, at: number): HealthRow {
+  const [worst, ...others] = row.diagnoses;
+  const time = dayAndTime(at, wallNow());
+  return { ...row, diagnoses: [asKnownAt(worst, time), ...others.map((other) => asKnownAt(other, time))] };
 }
 
 function withoutDiagnoses(row: HealthRow): HealthRow {

@@ -1,0 +1,26 @@
+import { screen } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { readAgain } from '../../../shared/api/read-again.ts';
+import { aTask } from '../../../testing/fake-tasks.ts';
+import { renderLab } from '../../../testing/render-lab.tsx';
+// This view is lazy-loaded. Importing it here makes it open immediately.
+import '../tasks-screen.tsx';
+
+test('a lost connection keeps each task’s health with its time, and calls none of them healthy', async () => {
+  const { host, pass } = await renderLab('remote-well', { screen: 'tasks' });
+  const tasks = [
+    { ...aTask('door'), health: [{ state: 'broken', cause: 'failing', text: '', error: 'no field w' }] },
+    { ...aTask('window'), health: [{ state: 'working', cause: 'working', text: '' }] },
+  ];
+  host.options.api['GET /tasks'] = () => ({ tasks });
+  readAgain();
+  await pass(3_000);
+
+  host.bridge.request = async () => ({ ok: false, error: { code: 'unreachable', message: 'no route', details: null } });
+  for (const member of host.cluster.state.members)
+    host.cluster.set({ part: 'member', value: { ...member, process: 'unreachable' } });
+  await pass(20_000);
+
+  expect(screen.getByRole('row', { name: /^door/ }).innerHTML).toMatch(/no field w \(As of [\d:]+\.\)/i);
+  expect(screen.getByRole('row', { name: /^window/ }).innerHTML).toMatch(/At [\d:]+, no problem was found/);
+});
