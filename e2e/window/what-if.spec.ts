@@ -41,7 +41,7 @@ test('a task on one member is a problem and a loss, and the other owner can be t
       await expect(inspector).toContainText('You would still be paged if 127.0.0.1 failed.', { timeout: 3_000 });
     }).toPass();
     await inspector.getByRole('button', { name: 'Send 1 test page' }).click();
-    await expect(inspector).toContainText(/pager of infra, from \S+ #2: sent\./);
+    await expect(inspector).toContainText(/pager of infra, from 127\.0\.0\.1:\d+: sent\./);
     expect(readFileSync(path, 'utf8').match(/(?<="level":")\w+/g)).toEqual(['CRITICAL', 'OK']);
   } finally {
     await Promise.all([first.stop(), second.stop()]);

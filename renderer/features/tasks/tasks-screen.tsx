@@ -12,6 +12,7 @@ import { chooseFolder, useProject } from '../../shared/project/use-project.ts';
 import { discardNewTask, openNewRule, useIsNewRuleOpen, useNewTask } from '../../shared/rules/new-task.ts';
 import { greyWhenStale, ReadAge } from '../../shared/screen/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { Named } from '../../shared/tasks/rule-names.tsx';
 import { counted, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -160,7 +161,7 @@ function ReadingNotice(): ReactElement {
         away.length === 0 && 'not-has-data-stale:hidden',
       )}
     >
-      {away.length > 0 && `The figures of ${listed(away)} are unknown. `}
+      {away.length > 0 && <Named text={`The figures of ${listed(away)} are unknown. `} />}
       {readAt !== Infinity && (
         <span className="not-has-data-stale:hidden">
           This list was <ReadAge at={readAt} />.

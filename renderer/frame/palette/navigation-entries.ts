@@ -4,12 +4,14 @@ import { startOf } from '../../../electron/contract/alert-times.ts';
 import { goTo, openAlert, openDock, openLog, openTerminal, select, session } from '../../shared/app/session.ts';
 import { showTopicCommand } from '../../state/selectors/commands.ts';
 import { allMembers } from '../../state/selectors/members.ts';
+import { shownName } from '../../state/selectors/short-names.ts';
 import { clock, measured } from '../../state/selectors/words.ts';
 import { dockTabsFor, mainScreens, screensFor, viewsOf, type DockPlace, type ScreenPlace } from '../places.tsx';
 import type { PaletteEntry, PaletteSources } from './palette-entry.ts';
 
 export function memberEntries({ host, replay }: PaletteSources): readonly PaletteEntry[] {
   return allMembers(host).flatMap(({ name, status }, index) => {
+    const label = host.connection === null ? name : shownName(name, host.members);
     const showOnMap = (): void => {
       goTo('topology');
       select({ kind: 'member', name });
@@ -19,7 +21,7 @@ export function memberEntries({ host, replay }: PaletteSources): readonly Palett
       id: `show.${name}`,
       group: 'Members',
       icon: Waypoints,
-      title: name,
+      title: label,
       detail: status,
       run: showOnMap,
     };
@@ -28,7 +30,7 @@ export function memberEntries({ host, replay }: PaletteSources): readonly Palett
       id: `term.${name}`,
       group: 'Members',
       icon: SquareTerminal,
-      title: `Terminal for ${name}`,
+      title: `Terminal for ${label}`,
       ...numberKey('Ctrl Alt', index),
       run: () => openTerminal(name),
     };
@@ -37,7 +39,7 @@ export function memberEntries({ host, replay }: PaletteSources): readonly Palett
       id: `log.${name}`,
       group: 'Members',
       icon: ScrollText,
-      title: `Log of ${name}`,
+      title: `Log of ${label}`,
       run: () => openLog(name),
     };
 

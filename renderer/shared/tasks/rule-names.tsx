@@ -2,9 +2,11 @@
 import { useCallback, useMemo, type ReactElement } from 'react';
 import type { Result } from '../../../member/base/result.ts';
 import { mentionsRule, withRuleNames, namedTask, resolveTaskName } from '../../../member/base/rule-name.ts';
+import { withShownNames } from '../../state/selectors/short-names.ts';
 import { useCatalogs } from '../api/catalog.ts';
 import { useAnswering } from '../api/use-live.ts';
 import { useWorldParts } from '../app/lab-context.tsx';
+import { useConnectionMembers } from '../text/use-shown-names.ts';
 import { factsOf } from './task-facts.ts';
 
 const indexes = new WeakMap<readonly unknown[], ReadonlyMap<string, unknown>>();
@@ -48,8 +50,16 @@ export function useRuleNames(isNeeded: boolean): (text: string) => string {
   );
 }
 
-/** The text with the IDs is its tooltip. */
+/** Shows rules and members by the names that people know. The text with the rules' IDs is its tooltip. */
 export function Named({ text }: { readonly text: string }): ReactElement {
+  return text.includes(' #') ? <WithMemberNames text={text} /> : <RuleText text={text} />;
+}
+
+function WithMemberNames({ text }: { readonly text: string }): ReactElement {
+  return <RuleText text={withShownNames(text, useConnectionMembers())} />;
+}
+
+function RuleText({ text }: { readonly text: string }): ReactElement {
   return mentionsRule(text) ? <WithNames text={text} /> : <>{text}</>;
 }
 

@@ -5,6 +5,7 @@ import { useAnswering } from '../../../shared/api/use-live.ts';
 import { select } from '../../../shared/app/session.ts';
 import { InspectorHead, Section } from '../../../shared/screen/inspector-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
+import { useShownName } from '../../../shared/text/use-shown-names.ts';
 import { VerdictGlyph } from '../../../shared/verdict/verdict-glyph.tsx';
 import { clock } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -24,14 +25,15 @@ export function OutlookInspector({ name }: { readonly name: string }): ReactElem
 function Answer({ name, onAgain }: { readonly name: string; readonly onAgain: () => void }): ReactElement {
   useFetchOutlook(name);
   const outlook = useShownOutlook();
+  const shownName = useShownName();
 
   return (
     <>
       <InspectorHead title="What if it fails?" />
-      <Section title={name} note={outlook === null ? undefined : `asked at ${clock(outlook.at)}`}>
+      <Section title={shownName(name)} note={outlook === null ? undefined : `asked at ${clock(outlook.at)}`}>
         <p role="status" className="flex items-baseline gap-2 font-[550]">
           {outlook !== null && <VerdictGlyph of={glyphs[outlook.answer]} size={11} />}
-          {outlook === null ? 'Asking the members.' : outlookText(outlook)}
+          {outlook === null ? 'Asking the members.' : <Named text={outlookText(outlook)} />}
         </p>
       </Section>
       {outlook !== null && (

@@ -4,6 +4,7 @@ import { testTexts, type HandlerTest } from '../../../../electron/contract/verdi
 import { useHandlerTest } from '../../../shared/api/use-handler-test.ts';
 import { useCanChange } from '../../../shared/app/lab-context.tsx';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 
@@ -32,7 +33,9 @@ export function OwnerTests({ tests }: { readonly tests: readonly HandlerTest[] }
     <Section title="Test the remaining owners">
       <div className="flex flex-col items-start gap-1.5 text-xs wrap-anywhere text-ink-2">
         {testTexts(tests).map((text) => (
-          <p key={text}>{text}</p>
+          <p key={text}>
+            <Named text={text} />
+          </p>
         ))}
         <p>
           {canChange
@@ -45,7 +48,7 @@ export function OwnerTests({ tests }: { readonly tests: readonly HandlerTest[] }
         <div role="status">
           {results.map(({ text, isBad }) => (
             <p key={text} className={isBad ? 'text-dead' : 'text-ink-1'}>
-              {text}
+              <Named text={text} />
             </p>
           ))}
         </div>

@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react';
 import { useWorld } from '../../../shared/app/lab-context.tsx';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { MemberName } from '../../../shared/text/member-name.tsx';
 import { beliefMatrix, type Cell, type Matrix } from '../../../state/selectors/members.ts';
 import { age, numberOf, span } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
@@ -89,7 +90,7 @@ function MatrixTable({ matrix }: { readonly matrix: Matrix }): ReactElement {
         {matrix.rows.map((row) => (
           <tr key={row.observer} className={row.startsSide ? '[&>*]:border-t [&>*]:border-line-3' : undefined}>
             <th scope="row" className="overflow-hidden text-ellipsis whitespace-nowrap text-ink-2">
-              {row.observer}
+              <MemberName name={row.observer} />
             </th>
             {row.cells.map((cell, index) => (
               <MatrixCell key={names[index]} cell={cell} density={density} />

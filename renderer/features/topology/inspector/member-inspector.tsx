@@ -8,6 +8,7 @@ import { useActions } from '../../../shared/app/use-actions.tsx';
 import { badgeIcons } from '../../../shared/map/member-ring.tsx';
 import { InspectorHead, Section } from '../../../shared/screen/inspector-parts.tsx';
 import { Time } from '../../../shared/text/time.tsx';
+import { useShownName } from '../../../shared/text/use-shown-names.ts';
 import { faultWords, statusWord } from '../../../state/selectors/member-words.ts';
 import { memberFacts, shownStatus, type MemberFacts } from '../../../state/selectors/members.ts';
 import { memberOf } from '../../../state/selectors/names.ts';
@@ -29,6 +30,7 @@ import { TakeoverSections, useHeldAlert } from './takeover-sections.tsx';
 
 export function MemberInspector({ name }: { readonly name: string }): ReactElement | null {
   const host = useWorld((world) => world.host);
+  const shownName = useShownName();
   const member = host === null ? undefined : memberOf(host.members, name);
   if (host === null || member === undefined) return null;
 
@@ -36,7 +38,7 @@ export function MemberInspector({ name }: { readonly name: string }): ReactEleme
 
   return (
     <>
-      <InspectorHead title={name} id={member.id} chips={<Chips facts={facts} />} />
+      <InspectorHead title={shownName(name)} id={member.id} chips={<Chips facts={facts} />} />
       {facts.deadAt !== null && facts.suspectSince !== null && (
         <Countdown from={facts.suspectSince} until={facts.deadAt} />
       )}

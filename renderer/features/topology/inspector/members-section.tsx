@@ -4,6 +4,7 @@ import type { LabMember } from '../../../../electron/contract/state.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { select } from '../../../shared/app/session.ts';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { MemberName } from '../../../shared/text/member-name.tsx';
 import { membersByRelease, releaseOf } from '../../../state/selectors/releases.ts';
 import { ageAt, loadText, readinessText } from './member-texts.ts';
 
@@ -40,7 +41,7 @@ function MemberFigures({
           onClick={() => select({ kind: 'member', name })}
           className="truncate font-[550] hover:underline"
         >
-          {name}
+          <MemberName name={name} />
         </button>
         <span className="shrink-0 text-ink-2">
           {release ?? 'release unknown'}

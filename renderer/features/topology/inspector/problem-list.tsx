@@ -106,7 +106,9 @@ function ProblemItem({
           <span className={classes('block', weight !== 'note' && 'font-semibold')}>
             <Named text={problemTitle(problem)} />
           </span>{' '}
-          <span className="num block text-xs leading-5 text-ink-3">{facts.join(', ')}</span>
+          <span className="num block text-xs leading-5 text-ink-3">
+            <Named text={facts.join(', ')} />
+          </span>
         </span>
         <Icon of={ChevronRight} size={14} className="mt-[3px] ml-2 text-ink-2 group-open/problem:rotate-90" />
       </summary>

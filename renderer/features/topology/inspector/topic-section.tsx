@@ -5,6 +5,7 @@ import { useWorld } from '../../../shared/app/lab-context.tsx';
 import { select, useSession } from '../../../shared/app/session.ts';
 import { useTopicScene } from '../../../shared/map/use-topic-scene.ts';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { stepsInText, type Owner } from '../../../state/selectors/deliveries.ts';
 import { shownTopic } from '../../../state/selectors/topics.ts';
 import { duration, inWords, rankWord } from '../../../state/selectors/words.ts';
@@ -94,7 +95,7 @@ function OwnerLine({ name, rank, children }: OwnerLineProps): ReactElement {
         onClick={() => select({ kind: 'member', name })}
         className={rank === null ? 'hover:underline' : 'font-[550] hover:underline'}
       >
-        {name}
+        <Named text={name} />
       </button>
       <span className={`ml-auto ${rank === null ? '' : 'text-ink-2'}`}>{children}</span>
     </li>

@@ -4,6 +4,7 @@ import type { ReactElement } from 'react';
 import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
 import { Ladder, reportText } from '../../../shared/connections/ladder.tsx';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { age } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { CopyButton } from '../../../ui/copy-button.tsx';
@@ -45,7 +46,9 @@ export function UnreachableSections(): ReactElement {
         <ul className="flex flex-col gap-2">
           {reach.map(({ member, report }) => (
             <li key={member}>
-              <b className="text-xs font-[550]">{member}</b>
+              <b className="text-xs font-[550]">
+                <Named text={member} />
+              </b>
               <Ladder report={report} />
             </li>
           ))}

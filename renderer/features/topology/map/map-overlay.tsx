@@ -3,6 +3,7 @@ import { Clock } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useWorld } from '../../../shared/app/lab-context.tsx';
 import { MapLabel } from '../../../shared/map/map-labels.tsx';
+import { useShownName } from '../../../shared/text/use-shown-names.ts';
 import { staleness } from '../../../state/selectors/member-words.ts';
 import { memberOf } from '../../../state/selectors/names.ts';
 import { clock } from '../../../state/selectors/words.ts';
@@ -24,6 +25,7 @@ const noteHeight = 52;
 
 export function MapOverlay({ model, highlighted, height }: MapOverlayProps): ReactElement {
   const { members, places, spots, topic } = model;
+  const shownName = useShownName();
   const staleMsOf = useStaleness();
 
   const isAlone = members.length === 1 && members[0]?.process !== 'unreachable';
@@ -36,6 +38,7 @@ export function MapOverlay({ model, highlighted, height }: MapOverlayProps): Rea
         <MapLabel
           key={member.name}
           facts={member}
+          name={shownName(member.name)}
           spot={spots.get(member.name)}
           radius={places.radius}
           look={places.label}

@@ -4,6 +4,7 @@ import { pointsPerSecond } from '../../../../electron/contract/survey.ts';
 import { useAreOriginals, useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { select, useSession } from '../../../shared/app/session.ts';
 import { MapLabel } from '../../../shared/map/map-labels.tsx';
+import { useShownName } from '../../../shared/text/use-shown-names.ts';
 import { isOutOfReach, shownStatus } from '../../../state/selectors/members.ts';
 import { shortName } from '../../../state/selectors/short-names.ts';
 import { partedText } from '../../../state/selectors/sides.ts';
@@ -38,7 +39,8 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
   const upWord = useAreOriginals() || members.some(isOutOfReach) ? 'responding' : 'alive';
   const partitionText = useHost(partedText);
   const title = partitionText ?? `${upCount} of ${members.length} ${upWord}`;
-  const names = useMemberNames();
+  const shownName = useShownName();
+  const names = useMemberNames().map(shownName);
 
   return (
     <div style={size} className="rounded-lg bg-canvas shadow-line">
@@ -75,7 +77,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
           <MapLabel
             key={member.name}
             facts={member}
-            name={shortName(member.name, names, members.length > 2 ? 14 : 20)}
+            name={shortName(shownName(member.name), names, members.length > 2 ? 15 : 20)}
             spot={spots.get(member.name)}
             radius={places.radius}
             look={places.label}

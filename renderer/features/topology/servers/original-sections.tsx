@@ -6,6 +6,7 @@ import { useHost } from '../../../shared/app/lab-context.tsx';
 import { goTo } from '../../../shared/app/session.ts';
 import { ChooseInflux } from '../../../shared/backtest/influx-choice.tsx';
 import { InspectorHead, Section } from '../../../shared/screen/inspector-parts.tsx';
+import { MemberName } from '../../../shared/text/member-name.tsx';
 import { memberOf } from '../../../state/selectors/names.ts';
 import { age, counted, pointRateText } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -61,7 +62,9 @@ function Server({ member }: { readonly member: LabMember }): ReactElement {
 
   return (
     <li className="num text-xs break-words">
-      <p className="text-sm font-semibold">{name}</p>
+      <p className="text-sm font-semibold">
+        <MemberName name={name} />
+      </p>
       {isDown ? (
         <p className="text-dead">Not responding. {reason}</p>
       ) : (
