@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { call } from '../fixtures/deployment.ts';
 import { labFetch } from '../fixtures/lab-fetch.ts';
-import { inboxOf, runningMembers } from '../fixtures/running-lab.ts';
+import { inboxOf, labCommand, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 
 async function answer(page, choice, action) {
@@ -62,6 +62,9 @@ test('a rule is made, narrowed, renamed, sent elsewhere and deleted, and only ch
   await answer(page, 'End it', 'Save');
   await expectSent('/a slow:/export is OK');
 
+  // The other members hear of a clear only after the one that got it has answered.
+  for (const [a, b] of ['12', '13', '23'])
+    await labCommand(lab.home, 'fault', 'delay', `kapacitor-${a}`, `kapacitor-${b}`, '100ms');
   await page.getByRole('button', { name: 'Rename' }).click();
   await page.getByLabel('New name').fill('pay');
   await page.keyboard.press('Enter');
@@ -70,6 +73,10 @@ test('a rule is made, narrowed, renamed, sent elsewhere and deleted, and only ch
   await write(900);
   await expectSent('/a pay:/pay is CRITICAL', '/a slow:/pay is OK');
   expect(await handlers()).toEqual(['rule-pay']);
+
+  const { entries } = await call(api, 'GET', `/alerts/history?id=${encodeURIComponent('slow:/pay')}`);
+  expect(entries.filter(({ kind }) => kind === 'cleared')).toHaveLength(1);
+  await labCommand(lab.home, 'fault', 'heal');
 
   await page.getByLabel('Webhook address').selectOption('New address');
   await page.getByLabel('Address', { exact: true }).fill(`${address}/b`);

@@ -4,6 +4,7 @@ import { firingKey } from '../../../member/api/firing-account.ts';
 import { slashCause } from '../../../member/api/odd-entries.ts';
 import { listFiring, sendAgain } from '../../../member/api/routes/alerts.ts';
 import { clearEvent } from '../../../member/api/routes/topics.ts';
+import { grouped } from '../../../member/base/grouped.ts';
 import { err, ok } from '../../../member/base/result.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { operands } from '../../contract/kapacitor-command.ts';
@@ -117,11 +118,16 @@ export function clearStages(alerts: readonly RuleAlert[], { reasonFor, prepare }
     commands,
     canForce: true,
     async run(run) {
+      const open = (await prepare?.(run)) ?? alerts;
+      const firstCopies = open.flatMap((alert) => alert.members.slice(0, 1).map((member) => ({ alert, member })));
       // Members that have not joined each have their own copy. Clearing one that has just been cleared does nothing.
-      for (const alert of (await prepare?.(run)) ?? alerts) {
-        const request = clearEvent(alert.topic, alert.id, { reason: reasonFor(alert) });
+      const otherCopies = open.flatMap((alert) => alert.members.slice(1).map((member) => ({ alert, member })));
 
-        for (const member of alert.members) {
+      for (const copies of [firstCopies, otherCopies]) {
+        if (copies === otherCopies) await awaitCleared(run.cluster, copies);
+
+        for (const { alert, member } of copies) {
+          const request = clearEvent(alert.topic, alert.id, { reason: reasonFor(alert) });
           const answer = await run.cluster.api(member).send(request, { commands: wordsFor(alert) });
           if (!answer.ok) return [{ member, message: failureCause(answer.error) }];
         }
@@ -130,6 +136,29 @@ export function clearStages(alerts: readonly RuleAlert[], { reasonFor, prepare }
     },
   };
   return [stage];
+}
+
+const clearSpreadLimitMs = 2_000;
+
+/** A member that has not heard of the first clear yet would record a second one in the history. */
+async function awaitCleared(
+  { api, clock }: RuleCluster,
+  copies: readonly { readonly alert: RuleAlert; readonly member: string }[],
+): Promise<void> {
+  const deadline = clock.now() + clearSpreadLimitMs;
+
+  for (const [member, ofMember] of grouped(copies, (copy) => copy.member)) {
+    const sinceByKey = new Map(ofMember.map(({ alert }) => [firingKey(alert), alert.since]));
+
+    while (clock.now() < deadline) {
+      // If the member can't be read, its clear reports that.
+      const firing = await api(member).send(listFiring);
+      const shared = firing.ok ? firing.value.alerts.filter(({ local }) => local !== true) : [];
+      if (!shared.some((alert) => sinceByKey.get(firingKey(alert)) === alert.since)) break;
+
+      await clock.wait(50);
+    }
+  }
 }
 
 interface Recheck extends AlertScope {
