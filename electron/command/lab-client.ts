@@ -1,6 +1,6 @@
 /** Lets a command control a lab in another process. */
 import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import { shellWord } from '../contract/shell-word.ts';
@@ -26,7 +26,7 @@ export async function connectLab(
   const dir = await findLabDir(order, context);
   if (dir === null) return err(noLab);
 
-  const client = await connectControl(dir);
+  const client = (await connectControl(dir)) ?? (await connectInstead(dir, order, context));
   return client === null ? err(notRunning(dir)) : ok(client);
 }
 
@@ -43,9 +43,11 @@ export async function withLab(
     return 1;
   }
 
-  const client = await connectControl(dir);
+  let client = await connectControl(dir);
+  if (client === null && ifStopped !== undefined) return ifStopped(dir);
+
+  client ??= await connectInstead(dir, order, context);
   if (client === null) {
-    if (ifStopped !== undefined) return ifStopped(dir);
     context.output.trouble(notRunning(dir));
     return 1;
   }
@@ -69,6 +71,20 @@ export async function findLabDir({ dir }: { readonly dir: string | null }, conte
   // A lab sets this variable in its own terminals, so that commands typed there target that lab.
   const usual = context.variables['KAPACITOR_LAB_DIR'] ?? (await lastLab(context.home));
   return usual ?? findOnlyRunningLab(context.home);
+}
+
+/** If the lab used last has stopped, a command that names no lab is for the only one that runs. The user is told. */
+async function connectInstead(
+  stoppedDir: string,
+  order: { readonly dir: string | null },
+  { variables, home, output }: Context,
+): Promise<ControlClient | null> {
+  const isNamed = order.dir !== null || variables['KAPACITOR_LAB_DIR'] !== undefined;
+  const dir = isNamed ? null : await findOnlyRunningLab(home);
+  if (dir === null) return null;
+
+  output.trouble(`${basename(stoppedDir)} is not running, so this is for ${basename(dir)}`);
+  return connectControl(dir);
 }
 
 /** The lab that was used last may have been deleted, while another one still runs. */

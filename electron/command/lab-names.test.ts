@@ -5,9 +5,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { shellWord } from '../contract/shell-word.ts';
 import { ControlServer } from '../host/control/control-server.ts';
 import { makePlan } from '../lab/provisioning/plan.ts';
-import { labFiles, savePlan } from '../lab/storage/lab-files.ts';
+import { labFiles, rememberLab, savePlan } from '../lab/storage/lab-files.ts';
 import { parseLine } from './command-line.ts';
-import { findLabDir } from './lab-client.ts';
+import { findLabDir, withLab } from './lab-client.ts';
 
 /** Runs a command with a home folder that has a space in its name, and the stopped lab `demo.1`. */
 async function run(...words: string[]) {
@@ -62,4 +62,26 @@ test.for([
   }
 
   expect(await findLabDir({ dir: null }, { home, variables: {} })).toBe(chosen && join(home, chosen));
+});
+
+test('if the lab used last has stopped, a command is for the only running one, unless it also works on a stopped lab', async () => {
+  const home = mkdtempSync(join(tmpdir(), 'labs-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+
+  for (const name of ['mine', 'exercise'])
+    await savePlan(makePlan({ name, dir: join(home, name) }, null, new Map(), 'secret').value);
+  await rememberLab(home, join(home, 'exercise'));
+  const control = await ControlServer.open(join(home, 'mine'), {}, {});
+  onTestFinished(() => control.value.close());
+
+  const said = [];
+  const context = { home, variables: {}, output: { trouble: (text) => said.push(text) } };
+  const work = async () => 7;
+
+  expect(await withLab({ dir: null }, context, work)).toBe(7);
+  expect(said).toEqual(['exercise is not running, so this is for mine']);
+
+  // A second `down` must not stop another lab.
+  expect(await withLab({ dir: null }, context, work, async () => 0)).toBe(0);
+  expect(await withLab({ dir: join(home, 'exercise') }, context, work)).toBe(1);
 });
