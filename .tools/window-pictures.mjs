@@ -373,6 +373,8 @@ async function typeInTerminals(page) {
     ['kapacitor-3', 'echo $KAPACITOR_URL'],
     ['kapacitor-1', 'kapacitorctl member list'],
   ]) {
+    const tab = page.getByRole('tab', { name: member });
+    if (await tab.isVisible()) await tab.click();
     await page
       .getByRole('group', { name: `Terminal ${member}` })
       .locator('.xterm')

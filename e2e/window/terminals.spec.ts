@@ -66,3 +66,18 @@ test('the terminals leave room for a lesson, and close for it in a small window 
   await expect(lab.sidebar).toBeVisible();
   await expect(lab.player.card).toBeHidden();
 });
+
+test('at 1280 × 720, each terminal has the whole dock, and typing to all still reaches every one', async ({ lab }) => {
+  const { page, terminals } = lab;
+  const size = page.viewportSize();
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.reload();
+  await lab.openDock('Terminals');
+
+  await terminals.front('kapacitor-3');
+  await terminals.expectPrompt('kapacitor-3');
+  expect(await terminals.pane('kapacitor-3').locator('.xterm-rows > div').count()).toBeGreaterThanOrEqual(7);
+
+  await terminals.typeToAll('true', ['kapacitor-1', 'kapacitor-2', 'kapacitor-3']);
+  await page.setViewportSize(size);
+});

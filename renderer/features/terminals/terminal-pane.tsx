@@ -11,7 +11,7 @@ import { CopyButton } from '../../ui/copy-button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { ErrorPanel } from '../../ui/panels.tsx';
 import type { TerminalSession } from './terminal-session.ts';
-import { useTerminals, useTerminalState } from './terminal-store.ts';
+import { useArrangement, useTerminals, useTerminalState } from './terminal-store.ts';
 
 const whileInUse = 'opacity-0 group-focus-within/terminal:opacity-100 group-hover/terminal:opacity-100';
 
@@ -24,7 +24,7 @@ export function TerminalPane({
   readonly canWiden: boolean;
 }): ReactElement {
   const terminals = useTerminals();
-  const isWide = useTerminalState((state) => state.layout === 'one');
+  const isWide = useArrangement() === 'tabs';
   const widthWords = isWide ? 'Show all terminals' : `Widen terminal ${member}`;
   const shells = useTerminalState((state) => state.shells[member]) ?? [];
   const isTypingToAll = useTerminalState((state) => state.isTypingToAll);
@@ -50,7 +50,7 @@ export function TerminalPane({
         if (!canWiden || !event.altKey || event.key !== 'Enter') return;
         event.preventDefault();
         event.stopPropagation();
-        terminals.toggleWidth(member);
+        terminals.set({ active: member, layout: isWide ? 'all' : 'one' });
       }}
       className={classes(
         'group/terminal relative flex min-h-0 min-w-0 flex-1 flex-col bg-sunken',
@@ -105,7 +105,7 @@ export function TerminalPane({
             title={`${widthWords} (${keyText('Alt Enter')})`}
             className="-ml-2 h-6"
             onClick={() => {
-              terminals.toggleWidth(member);
+              terminals.set({ active: member, layout: isWide ? 'all' : 'one' });
               shells[0]?.terminal.focus();
             }}
           />

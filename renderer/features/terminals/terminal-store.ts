@@ -3,12 +3,11 @@ import { useStore } from 'zustand';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import { confirmation } from '../../shared/api/confirm-change.ts';
-import { useLab } from '../../shared/app/lab-context.tsx';
+import { useLab, useMemberNames } from '../../shared/app/lab-context.tsx';
+import { arrangementOf, type Arrangement, type LayoutFacts } from './terminal-layout.ts';
 import { TerminalSession, type Question } from './terminal-session.ts';
 
-export interface TerminalState {
-  readonly layout: 'one' | 'all';
-  readonly isTypingToAll: boolean;
+export interface TerminalState extends Omit<LayoutFacts, 'memberCount'> {
   /** Shells by member. Splitting a terminal adds another shell for the same member. */
   readonly shells: Readonly<Record<string, readonly TerminalSession[]>>;
   /** The member to show when there is room for only one. */
@@ -18,7 +17,8 @@ export interface TerminalState {
 /** The terminals of one lab or connection. They keep running while another tab is shown. */
 export class Terminals {
   readonly store: StoreApi<TerminalState> = createStore<TerminalState>(() => ({
-    layout: 'all',
+    layout: null,
+    isLow: false,
     isTypingToAll: false,
     shells: {},
     active: null,
@@ -67,11 +67,6 @@ export class Terminals {
       if (session.state.kind === 'ended' || session.state.kind === 'failed') void session.open();
   }
 
-  /** Gives one member's terminal the whole dock, or shows all of them again. */
-  toggleWidth(active: string): void {
-    this.set({ active, layout: this.store.getState().layout === 'one' ? 'all' : 'one' });
-  }
-
   restyle(): void {
     for (const session of this.sessions) session.restyle();
   }
@@ -116,4 +111,9 @@ export function useTerminals(): Terminals {
 
 export function useTerminalState<T>(select: (state: TerminalState) => T): T {
   return useStore(useTerminals().store, select);
+}
+
+export function useArrangement(): Arrangement {
+  const memberCount = useMemberNames().length;
+  return useTerminalState((state) => arrangementOf({ ...state, memberCount }));
 }

@@ -1,10 +1,7 @@
-/**
- * Shows a shell for each member, either as one large pane with smaller panes beside it, or as a single pane. With more
- * than four members, tabs are used.
- */
+/** Shows a shell for each member: all at once if there is room, or else in tabs. */
 import '@xterm/xterm/css/xterm.css';
 import { Keyboard, LayoutPanelLeft, Square, SquareTerminal } from 'lucide-react';
-import { useEffect, type ReactElement } from 'react';
+import { useEffect, useLayoutEffect, useRef, type ReactElement } from 'react';
 import { useMemberNames } from '../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../shared/app/session.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
@@ -13,11 +10,10 @@ import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
+import { useSize } from '../../ui/use-size.ts';
+import { mostPanes, twoRowsPx, type Arrangement } from './terminal-layout.ts';
 import { TerminalPane } from './terminal-pane.tsx';
-import { useTerminals, useTerminalState } from './terminal-store.ts';
-
-/** With more panes than this, each would be too small to read. */
-const mostPanes = 4;
+import { useArrangement, useTerminals, useTerminalState } from './terminal-store.ts';
 
 /** The member whose shell was used last, or else the first one. */
 function useFrontMember(): string | null {
@@ -28,7 +24,7 @@ function useFrontMember(): string | null {
 
 export function TerminalsTools(): ReactElement {
   const terminals = useTerminals();
-  const layout = useTerminalState((state) => state.layout);
+  const arrangement = useArrangement();
   const isTypingToAll = useTerminalState((state) => state.isTypingToAll);
   const { isNarrow } = useFrame();
   const front = useFrontMember();
@@ -43,7 +39,7 @@ export function TerminalsTools(): ReactElement {
     <>
       <Segmented<'one' | 'all'>
         label="Layout"
-        value={layout}
+        value={arrangement === 'tabs' ? 'one' : 'all'}
         onChange={(next) => terminals.set({ layout: next })}
         className="h-[26px]"
         segments={[
@@ -89,13 +85,21 @@ export function TerminalsPane(): ReactElement {
   const members = useMemberNames();
   const layout = useTerminalState((state) => state.layout);
   const wanted = useSession((state) => state.wantedTerminal);
-  const isTabbed = layout === 'one' || members.length > mostPanes;
+  const isTypingToAll = useTerminalState((state) => state.isTypingToAll);
+  const arrangement = useArrangement();
+  const isTabbed = arrangement === 'tabs';
   const front = useFrontMember();
-  const shown = isTabbed ? (front === null ? [] : [front]) : members;
+  const shown = isTabbed ? members.filter((member) => member === front) : members;
+  // Shells behind tabs must be ready for what is typed to all.
+  const needed = isTypingToAll || (layout === null && members.length <= mostPanes) ? members : shown;
+
+  const box = useRef<HTMLDivElement>(null);
+  const height = useSize(box)?.height ?? 0;
+  useLayoutEffect(() => terminals.set({ isLow: height > 0 && height < twoRowsPx }), [terminals, height]);
 
   useEffect(() => terminals.dropShellsExcept(members), [terminals, members]);
   useEffect(() => {
-    for (const member of shown) terminals.ensureShell(member);
+    for (const member of needed) terminals.ensureShell(member);
   });
   useEffect(() => {
     if (wanted === null) return;
@@ -114,21 +118,22 @@ export function TerminalsPane(): ReactElement {
     return () => observer.disconnect();
   }, [terminals]);
 
-  if (members.length === 0) {
-    return (
-      <EmptyPanel icon={SquareTerminal} title="No terminals">
-        A shell opens for each member once it is running.
-      </EmptyPanel>
-    );
-  }
   return (
-    <div className="flex h-full flex-col">
+    <div ref={box} className="flex h-full flex-col">
+      {members.length === 0 && (
+        <EmptyPanel icon={SquareTerminal} title="No terminals">
+          A shell opens for each member once it is running.
+        </EmptyPanel>
+      )}
       {isTabbed && members.length > 1 && <MemberTabs members={members} front={front} />}
-      <div className={classes('grid min-h-0 flex-1 gap-px bg-line-1', grids[shown.length] ?? 'grid-cols-1')}>
+      <div className={classes('grid min-h-0 flex-1 gap-px bg-line-1', gridOf(arrangement, shown.length))}>
         {shown.map((member, index) => (
           <div
             key={member}
-            className={classes('flex min-h-0 min-w-0', shown.length === 3 && index === 0 && 'row-span-2')}
+            className={classes(
+              'flex min-h-0 min-w-0',
+              arrangement === 'rows' && shown.length === 3 && index === 0 && 'row-span-2',
+            )}
           >
             <TerminalPane member={member} canWiden={members.length > 1 && members.length <= mostPanes} />
           </div>
@@ -138,13 +143,11 @@ export function TerminalsPane(): ReactElement {
   );
 }
 
-/** The grid layout for each number of panes. The first pane is wide enough to print a member list. */
-const grids: Readonly<Record<number, string>> = {
-  1: 'grid-cols-1',
-  2: 'grid-cols-2',
-  3: 'grid-cols-[minmax(0,2.05fr)_minmax(0,1fr)] grid-rows-2',
-  4: 'grid-cols-2 grid-rows-2',
-};
+function gridOf(arrangement: Arrangement, panes: number): string {
+  if (arrangement !== 'rows') return 'auto-cols-fr grid-flow-col';
+  // Of three, the first pane is wide enough to print a member list.
+  return panes === 3 ? 'grid-cols-[minmax(0,2.05fr)_minmax(0,1fr)] grid-rows-2' : 'grid-cols-2 grid-rows-2';
+}
 
 function MemberTabs({
   members,
