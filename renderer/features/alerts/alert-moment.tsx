@@ -19,6 +19,7 @@ import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
+import { chartStart } from './chart-start.ts';
 import { useHistory } from './history/use-history.ts';
 import { momentHeadline, testedValue } from './moment-headline.ts';
 
@@ -106,6 +107,8 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
   const spells = recordedSpells(changes).filter(
     (spell) => spell.fromMs <= chartTo && (spell.toMs ?? Infinity) >= fromMs,
   );
+  const recordedMs = [...dots.map(({ atMs }) => atMs), ...spells.map((spell) => spell.fromMs)];
+  const curve = view?.kind === 'value' ? group?.curve : undefined;
   const source = `The ${dots.length > 0 ? 'dots and the bar are' : 'bar is'} the ${areOriginals ? 'servers’' : 'members’'} record.`;
   const problem = isHidden ? ({ kind: 'hidden' } as const) : trouble;
 
@@ -134,10 +137,10 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
         <p className="truncate pl-12 text-2xs text-ink-3">{view?.captions[view.chart]}</p>
         <TimeChart
           label={`The values of ${id}`}
-          fromMs={fromMs}
+          fromMs={chartStart({ fromMs, toMs: chartTo }, curve, recordedMs)}
           toMs={chartTo}
           endsNow={isOpen}
-          height={isOpen ? 160 : 230}
+          height={isOpen ? 190 : 230}
           lines={group !== undefined && view?.kind === 'value' ? [{ ...lineOf(group, 'plain'), name: '' }] : []}
           thresholds={(view?.thresholds ?? []).map((threshold) => ({
             ...threshold,

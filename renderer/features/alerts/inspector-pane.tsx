@@ -40,16 +40,24 @@ interface FactsProps {
     readonly task?: string | undefined;
     readonly tags?: Readonly<Record<string, string>> | undefined;
   };
+  /** False for the alert of a group or a summary. */
+  readonly hasTask?: boolean;
   /** The terms and descriptions that come first. */
   readonly children: ReactNode;
 }
 
-export function AlertFacts({ alert: { topic, task, tags }, children }: FactsProps): ReactElement {
+export function AlertFacts({ alert: { topic, task, tags }, hasTask = true, children }: FactsProps): ReactElement {
   return (
     <dl className="grid grid-cols-[46px_minmax(0,1fr)] items-baseline leading-6 [&>dt]:text-ink-3">
       {children}
-      <dt>Task</dt>
-      <dd>{task === undefined || task === '' ? 'unknown' : <FactLink text={task} onClick={() => openTask(task)} />}</dd>
+      {hasTask && (
+        <>
+          <dt>Task</dt>
+          <dd>
+            {task === undefined || task === '' ? 'unknown' : <FactLink text={task} onClick={() => openTask(task)} />}
+          </dd>
+        </>
+      )}
       {topic !== '' && (
         <>
           <dt>Topic</dt>

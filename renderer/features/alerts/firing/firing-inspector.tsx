@@ -19,6 +19,7 @@ import { AlertMoment } from '../alert-moment.tsx';
 import { AlertFacts, InspectorPane } from '../inspector-pane.tsx';
 import { AlertDelivery } from './alert-delivery.tsx';
 import { alertTitle } from './alert-words.ts';
+import { isFromHandler } from './firing-rows.ts';
 import { LevelChanges } from './level-changes.tsx';
 import type { AlertActions } from './use-alert-actions.tsx';
 import { useAlertPast } from './use-alert-past.ts';
@@ -45,7 +46,6 @@ export function FiringInspector({
   targets,
   members,
   hasStates,
-
   actions,
   onClose,
 }: InspectorProps): ReactElement {
@@ -98,7 +98,7 @@ export function FiringInspector({
       <MembersDiffer alert={alert} members={members} />
       <LevelChanges alert={alert} past={past} />
       <Section>
-        <AlertFacts alert={alert}>
+        <AlertFacts alert={alert} hasTask={!hasStates || !isFromHandler(alert)}>
           <dt>Since</dt>
           <dd className="num">
             {dayAndTime(sinceMs, now)}, {age(now - sinceMs)}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { mergeFiring, filterFiring, noFilter, searchTexts } from '../../../../member/api/firing-account.ts';
-import { firingRows, inHeldOrder } from './firing-rows.ts';
+import { firingRows, groupOf, inHeldOrder } from './firing-rows.ts';
 
 const alert = (id: string, level: string, part = {}) => ({
   topic: 'cpu',
@@ -84,4 +84,12 @@ test('gives an unread topic the place that it keeps once it has been read', () =
   ]);
   expect(heads([c, b, a], [mild])).toEqual(['group: group a', 'group: group b', 'group: group c', 'unread: group aa']);
   expect(idsOf(inHeldOrder(merged([a, b]), new Map([['group b', 0]])))).toEqual(['b']);
+});
+
+test('a group’s alert has no task, which is not the same as an unknown one', () => {
+  const alerts = [{}, { task: undefined }, { task: undefined, tags: undefined }].map((part) =>
+    alert('a', 'CRITICAL', part),
+  );
+
+  expect(alerts.map((one) => groupOf(one, 'task'))).toEqual(['cpu_high', 'Grouped alerts', 'Unknown task']);
 });

@@ -26,9 +26,14 @@ const mostOpen = 50;
 /** With so few alerts, every group starts open. */
 const fewAlerts = 20;
 
-export function groupOf({ task, topic, tags }: Firing, grouping: Grouping): string {
+/** A `group` or `aggregate` handler raises its alerts without a task. An alert of an unknown origin has no tags either. */
+export const isFromHandler = ({ task, tags }: Firing): boolean => !task && tags !== undefined;
+
+export function groupOf(alert: Firing, grouping: Grouping): string {
+  const { task, topic, tags } = alert;
   if (grouping === 'topic') return topic;
-  if (grouping === 'task') return task || 'Unknown task';
+  if (grouping === 'task') return isFromHandler(alert) ? 'Grouped alerts' : task || 'Unknown task';
+
   const name = grouping.slice('tag:'.length);
   if (tags === undefined) return 'Unknown tags';
   return Object.hasOwn(tags, name) ? `${name}=${tags[name]}` : `No ${name}`;

@@ -1,20 +1,16 @@
-/** A firing alert's levels: the last hour as a bar, and the latest changes as a list. */
+/** The latest changes of a firing alert's level. */
 import type { ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { firingLists } from '../../../shared/alerts/use-firing.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
-import { age, dayAndTime, figure, hourMinute } from '../../../state/selectors/words.ts';
-import { classes } from '../../../ui/class-names.ts';
+import { age, dayAndTime, figure } from '../../../state/selectors/words.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { openHistoryOf } from '../history/open-history.ts';
-import { levelSpans, type LevelSpan } from './level-spans.ts';
+import { levelSpans } from './level-spans.ts';
 import type { AlertPast } from './use-alert-past.ts';
-
-const hourMs = 3_600_000;
-const looks = { OK: 'h-1 bg-line-3', INFO: 'h-2 bg-info', WARNING: 'h-2 bg-suspect-fill', CRITICAL: 'h-2 bg-critical' };
 
 export function LevelChanges({
   alert,
@@ -44,8 +40,7 @@ export function LevelChanges({
   }
   return (
     <Section title="Level changes" note={keeper === null ? 'as seen by the app' : undefined}>
-      <LevelBar spans={spans} now={now} />
-      <ul aria-label="Level changes" className="mt-1.5 grid gap-2">
+      <ul aria-label="Level changes" className="grid gap-2">
         {spans
           .slice(-8)
           .reverse()
@@ -63,31 +58,5 @@ export function LevelChanges({
         Show in History
       </button>
     </Section>
-  );
-}
-
-function LevelBar({ spans, now }: { readonly spans: readonly LevelSpan[]; readonly now: number }): ReactElement {
-  const start = now - hourMs;
-  const share = (at: number): number => Math.min(100, Math.max(0, ((at - start) / hourMs) * 100));
-  return (
-    <div role="img" aria-label="Levels in the last hour" title="Where the line is dotted, the level is unknown.">
-      <div className="relative mr-1 flex h-3 items-center">
-        <span className="w-full border-t border-dotted border-ink-3" />
-        {spans
-          .filter(({ to }) => to >= start)
-          .map(({ level, from, to }, index) => (
-            <span
-              key={index}
-              style={{ left: `${share(from)}%`, width: `${share(to) - share(from)}%` }}
-              className={classes('absolute min-w-1.5 rounded-full ring-1 ring-raised', looks[level])}
-            />
-          ))}
-      </div>
-      <div className="num mt-0.5 flex justify-between text-2xs text-ink-3">
-        <span>{hourMinute(start)}</span>
-
-        <span>now</span>
-      </div>
-    </div>
   );
 }

@@ -73,6 +73,7 @@ export function EntryInspector({ row, rows, addresses, onClose }: InspectorProps
           {trace !== null && <TraceActions key={trace.key} alert={trace} />}
         </div>
       </Section>
+      {trace !== null && (isLab || change === null) && <Trace alert={trace} />}
       {change !== null && !isPast && (
         <AlertMoment
           key={change.key}
@@ -81,7 +82,6 @@ export function EntryInspector({ row, rows, addresses, onClose }: InspectorProps
           entries={rows.flatMap((one) => one.entry ?? [])}
         />
       )}
-      {trace !== null && (isLab || change === null) && <Trace alert={trace} />}
       {isAct ? <ActDetails entry={entry} {...shared} /> : entry && <ChangeDetails entry={entry} {...shared} />}
       {trace !== null && !isLab && change !== null && (
         <Section>

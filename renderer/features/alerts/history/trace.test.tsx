@@ -55,6 +55,15 @@ describe('given ten events within a quarter of an hour', () => {
     ]);
   });
 
+  test('the trace comes before the chart', async () => {
+    const { user, pass } = await open('topology');
+    await user.click(row(/CRITICAL ?cpu_high:web-03/));
+    await pass(600);
+
+    const parts = screen.getAllByRole('region', { name: /^(Trace|Its values)$/ });
+    expect(parts.map(({ ariaLabel }) => ariaLabel)).toEqual(['Trace', 'Its values']);
+  });
+
   test('names the silent owner of an event that another owner took over', async () => {
     const { user } = await open('topology');
     await user.click(row(/CRITICAL ?cpu_high:web-03/));
