@@ -161,3 +161,27 @@ test('predicts what other settings would do, and measures it on the lab within 2
     60_000,
   );
 });
+
+test('an option has a tooltip only while the inspector is closed, and typing removes it', async ({ lab }) => {
+  const { page } = lab;
+  await lab.goTo('Configuration');
+  await page.getByRole('tab', { name: 'kapacitor-2' }).click();
+  const line = editorOf(lab, 'kapacitor-2').locator('.cm-line').filter({ hasText: 'delay-per-member' });
+  const tooltip = page.locator('.cm-option-help');
+  const onKey = { position: { x: 60, y: 8 } };
+
+  await page.getByRole('button', { name: 'Close inspector' }).click();
+  await line.click(onKey);
+  await line.hover({ position: { x: 70, y: 8 } });
+  await expect(tooltip).toBeVisible();
+
+  await page.keyboard.type('x');
+  await expect(tooltip).toBeHidden();
+  await page.keyboard.press('Backspace');
+
+  await line.hover(onKey);
+  await expect(tooltip).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+i');
+  await expect(page.getByRole('complementary', { name: 'Inspector' })).toBeVisible();
+  await expect(tooltip).toBeHidden();
+});

@@ -18,7 +18,7 @@ import { toggleSecret } from '../../ui/editor/hidden-parts.ts';
 import { setLineProblem } from '../../ui/editor/line-problem.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { ConfigChanges } from './config-changes.tsx';
-import { configLanguage } from './config-language.ts';
+import { configLanguage, configLanguageWithHelp } from './config-language.ts';
 import { OptionInspector } from './option-inspector.tsx';
 import { fixFor, sourceNotes } from './option-words.ts';
 import { SectionList } from './section-list.tsx';
@@ -90,7 +90,7 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
             setLine(cursor.line);
             showCursor(cursor);
           }}
-          extensions={configLanguage}
+          extensions={isInspectorOpen ? configLanguage : configLanguageWithHelp}
           notes={notes}
           className="flex-1 bg-sunken"
         />

@@ -5,7 +5,7 @@ import type { Completion, CompletionContext, CompletionResult } from '@codemirro
 import { StreamLanguage } from '@codemirror/language';
 import { toml } from '@codemirror/legacy-modes/mode/toml';
 import type { Extension } from '@codemirror/state';
-import { EditorView, hoverTooltip } from '@codemirror/view';
+import { EditorView, hoverTooltip, type Tooltip } from '@codemirror/view';
 import type { Field, Fields } from '../../../member/base/config-fields.ts';
 import { tomlEntries } from '../../../member/base/toml-text.ts';
 import { tomlValue } from '../../../member/config/print.ts';
@@ -67,7 +67,7 @@ const sectionNames: readonly Completion[] = Object.entries(sections).map(([name,
   return { label, apply: `${label}\n  ` };
 });
 
-const help = hoverTooltip((view, position) => {
+function optionTooltip(view: EditorView, position: number): Tooltip | null {
   const entry = tomlEntries(view.state.doc.toString()).find(({ from, to }) => from <= position && position <= to);
   const option = entry?.kind === 'key' ? optionAt(entry.path) : undefined;
   if (entry === undefined || option === undefined) return null;
@@ -85,7 +85,7 @@ const help = hoverTooltip((view, position) => {
       return { dom };
     },
   };
-});
+}
 
 /** Renders text between backticks as code. */
 function withCode(text: string): readonly Node[] {
@@ -100,8 +100,13 @@ function withCode(text: string): readonly Node[] {
 export const configLanguage: Extension = [
   tomlLanguage,
   tomlLanguage.data.of({ autocomplete: completeConfig }),
-  help,
   lineProblem,
   hideSecrets(configSecrets),
+];
+
+/** For an editor without the inspector, which explains the options otherwise. */
+export const configLanguageWithHelp: Extension = [
+  configLanguage,
+  hoverTooltip(optionTooltip, { hideOnChange: true }),
   EditorView.baseTheme({ '.cm-option-help': { maxWidth: '360px', padding: '8px 12px', lineHeight: '18px' } }),
 ];

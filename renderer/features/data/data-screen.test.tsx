@@ -136,3 +136,15 @@ test('the sample hosts’ earlier points are not listed as the user’s own whil
   await lab.pass(100);
   expect(screen.getByLabelText('Your measurements').textContent).toContain('None has arrived yet.');
 });
+
+test('the empty state has the field for the address, and reads what is typed there', async () => {
+  const lab = await data('influxdb');
+  const panel = within(screen.getByText('Which InfluxDB?').parentElement);
+
+  await lab.user.type(panel.getByRole('textbox', { name: 'InfluxDB URL' }), 'http://127.0.0.1:8086');
+  await lab.user.click(panel.getByRole('button', { name: 'Read' }));
+  await lab.pass(500);
+
+  expect(screen.getByRole('table', { name: 'Subscriptions' })).toBeTruthy();
+  expect(screen.getByRole('textbox', { name: 'InfluxDB URL' }).value).toBe('http://127.0.0.1:8086');
+});

@@ -94,8 +94,7 @@ export default function InfluxView(): ReactElement {
       {(answer !== null || isReading) && <Story subscriptions={answer?.subscriptions ?? null} />}
       <div data-region="canvas" className="relative flex min-h-0 flex-1">
         <div className="flex min-h-0 min-w-0 flex-1 flex-col">
-          <AddressBar />
-          {answer === null && error === null && !isReading && <NotAsked />}
+          {answer === null && error === null && !isReading ? <NotAsked /> : <AddressBar />}
           {answer === null && isReading && (
             <LoadingPanel what="Reading the subscriptions" note="This can take up to 6 s." />
           )}
@@ -165,17 +164,39 @@ function Story({ subscriptions }: { readonly subscriptions: readonly ShownSubscr
 function NotAsked(): ReactElement {
   const isLost = useIsLost();
   const lab = useLab();
-  return (
-    <EmptyPanel
-      icon={Database}
-      title="Which InfluxDB?"
-      action={
-        <Button isOff={isLost} onClick={() => readInflux(lab, 'http://127.0.0.1:8086')}>
-          Look on this computer
-        </Button>
-      }
+  const [draft, setDraft] = useState('');
+  const canRead = !isLost && draft.trim() !== '';
+
+  const form = (
+    <form
+      className="grid justify-items-center gap-3 text-left text-xs"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (canRead) void readInflux(lab, draft.trim());
+      }}
     >
-      Enter the InfluxDB URL, with a username and password if needed: http://user:password@host:8086
+      <div className="flex items-end gap-2">
+        <TextField
+          label="InfluxDB URL"
+          isMono
+          className="w-72"
+          placeholder="http://user:password@host:8086"
+          value={draft}
+          onChange={setDraft}
+        />
+        <Button type="submit" look="primary" isOff={!canRead}>
+          Read
+        </Button>
+      </div>
+      <Button look="ghost" isOff={isLost} onClick={() => readInflux(lab, 'http://127.0.0.1:8086')}>
+        Look on this computer
+      </Button>
+    </form>
+  );
+
+  return (
+    <EmptyPanel icon={Database} title="Which InfluxDB?" action={form}>
+      Its subscriptions show which members get its points. Add a username and password if it needs them.
     </EmptyPanel>
   );
 }

@@ -1,11 +1,10 @@
 /** Home's lists of labs and of connections. A row opens its tab. */
-import { Copy, Ellipsis, FlaskConical, Lock, Pencil, Plug, Plus, Trash2, X, type LucideIcon } from 'lucide-react';
+import { Copy, Ellipsis, FlaskConical, Lock, Pencil, Plug, Trash2, X, type LucideIcon } from 'lucide-react';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { ClusterSummary } from '../../../electron/contract/state.ts';
 import { useTabs, useTabsState, type ClusterTab } from '../../shared/app/cluster-tabs.ts';
-import { connectTo } from '../../shared/app/session.ts';
 import { connectionMenu } from '../../shared/connections/connection-menu.ts';
 import { answers } from '../../state/selectors/sides.ts';
 import { counted } from '../../state/selectors/words.ts';
@@ -14,18 +13,13 @@ import { copyText } from '../../ui/clipboard.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
 import { isLabUp, LabQuestion, type LabAction } from './lab-actions.tsx';
+import { ExportConnections } from './transfer.tsx';
 
 export function LabList({ labs }: { readonly labs: readonly ClusterSummary[] }): ReactElement {
-  const tabs = useTabs();
   const [asked, setAsked] = useState<{ readonly action: LabAction; readonly name: string } | null>(null);
-  const add = (
-    <Button icon={Plus} onClick={async () => void (await tabs.create())}>
-      New lab
-    </Button>
-  );
   return (
     <>
-      <List title="Other labs" add={add}>
+      <List title="Other labs">
         {labs.map(({ name, members, status, dir }) => (
           <Row
             key={name}
@@ -62,13 +56,8 @@ export function LabList({ labs }: { readonly labs: readonly ClusterSummary[] }):
 export function ConnectionList({ connections }: { readonly connections: readonly ConnectionSettings[] }): ReactElement {
   const tabs = useTabs();
   const open = useTabsState((state) => state.tabs);
-  const add = (
-    <Button icon={Plug} onClick={() => connectTo('new')}>
-      Connect to a cluster
-    </Button>
-  );
   return (
-    <List title="Connections" add={add}>
+    <List title="Connections" action={<ExportConnections names={connections.map(({ name }) => name)} />}>
       {connections.map((settings) => {
         const { name, isReadOnly, isProduction } = settings;
         const [url = ''] = settings.urls;
@@ -103,17 +92,17 @@ function Missing({ tab }: { readonly tab: ClusterTab }): ReactElement | null {
 
 interface ListProps {
   readonly title: string;
-  readonly add: ReactElement;
+  readonly action?: ReactElement;
   readonly children: readonly ReactElement[];
 }
 
-function List({ title, add, children: rows }: ListProps): ReactElement {
-  if (rows.length === 0) return <div className="has-[+div]:-mb-5">{add}</div>;
+function List({ title, action, children: rows }: ListProps): ReactElement | null {
+  if (rows.length === 0) return null;
   return (
     <section>
       <div className="mb-2.5 flex items-center justify-between">
         <h2 className="text-md font-semibold">{title}</h2>
-        {add}
+        {action}
       </div>
       <ul aria-label={title} className="divide-y divide-line-1 rounded-md bg-raised shadow-line">
         {rows}

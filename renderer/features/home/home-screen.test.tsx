@@ -122,3 +122,15 @@ test('names a damaged file', async () => {
   await pass(200);
   expect(screen.getByRole('alert').textContent).toMatch(/can’t read 1 file.*connections.json: not a list/);
 });
+
+test('the other ways to begin stand together', async () => {
+  await renderLab('plain');
+
+  const buttons = within(screen.getByRole('group', { name: 'Other ways to begin' })).getAllByRole('button');
+  expect(buttons.map(({ textContent }) => textContent)).toEqual([
+    'New lab',
+    'Connect to a cluster',
+    'Open a file',
+    'Import connections',
+  ]);
+});

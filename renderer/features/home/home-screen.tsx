@@ -1,12 +1,12 @@
 /** Where the app begins: one lab to start, the other labs, the connections, and the course. */
-import { ArrowRight, FolderOpen, Play } from 'lucide-react';
+import { ArrowRight, FolderOpen, Play, Plug, Plus } from 'lucide-react';
 import { useEffect, useRef, type ReactElement } from 'react';
 import { portNews } from '../../../electron/contract/busy-ports.ts';
 import type { ClusterSummary } from '../../../electron/contract/state.ts';
 import { useTabs, useTabsState } from '../../shared/app/cluster-tabs.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
-import { useSession } from '../../shared/app/session.ts';
+import { connectTo, useSession } from '../../shared/app/session.ts';
 import { actionsOf } from '../../shared/app/use-actions.tsx';
 import { CourseList } from '../../shared/course/course-list.tsx';
 import { knownEndings, openFile } from '../../shared/files/open-file.ts';
@@ -20,10 +20,9 @@ import { ConnectionList, LabList } from './cluster-lists.tsx';
 import { DamagedFiles } from './damaged-files.tsx';
 import { isLabUp } from './lab-actions.tsx';
 import { LabOptions } from './lab-options.tsx';
-import { Transfer } from './transfer.tsx';
+import { ImportConnections } from './transfer.tsx';
 
 export function HomeScreen(): ReactElement {
-  const tabs = useTabs();
   const { isNarrow, isSlim } = useFrame();
   const front = useSession((state) => state.cluster);
   const clusters = useTabsState((state) => state.list)?.clusters ?? [];
@@ -51,26 +50,43 @@ export function HomeScreen(): ReactElement {
       >
         <div className="flex flex-col gap-8">
           <StartLab key={lab?.name} lab={lab} isFront={lab?.name === front} />
+          <OtherStarts />
           <LabList labs={labs.filter((other) => other !== lab)} />
           <ConnectionList connections={connections} />
-          <div className="-mx-2 mt-auto flex flex-wrap pb-2.5">
-            <FileButton
-              look="ghost"
-              icon={FolderOpen}
-              label="File to open"
-              title="A film, a lab profile or a scenario"
-              accept={knownEndings}
-              onFile={(file) => openFile(tabs, file)}
-            >
-              Open a file
-            </FileButton>
-            <Transfer names={connections.map(({ name }) => name)} />
-          </div>
         </div>
         <CourseList />
       </div>
       <Overlays />
     </main>
+  );
+}
+
+function OtherStarts(): ReactElement {
+  const tabs = useTabs();
+
+  return (
+    <div
+      role="group"
+      aria-label="Other ways to begin"
+      className="grid max-w-[400px] grid-cols-2 gap-2 [&_button]:h-9 [&_button]:justify-start"
+    >
+      <Button icon={Plus} onClick={async () => void (await tabs.create())}>
+        New lab
+      </Button>
+      <Button icon={Plug} onClick={() => connectTo('new')}>
+        Connect to a cluster
+      </Button>
+      <FileButton
+        icon={FolderOpen}
+        label="File to open"
+        title="A film, a lab profile or a scenario"
+        accept={knownEndings}
+        onFile={(file) => openFile(tabs, file)}
+      >
+        Open a file
+      </FileButton>
+      <ImportConnections />
+    </div>
   );
 }
 
@@ -103,7 +119,7 @@ function StartLab({ lab, isFront }: StartLabProps): ReactElement {
     return () => window.removeEventListener('keydown', onKey);
   }, []);
   return (
-    <div className="pb-5">
+    <div>
       <h1 className="text-[32px] leading-10 font-semibold tracking-[-.03em] wrap-anywhere whitespace-pre-line">
         {exercise?.title ??
           `${count === 1 ? 'One member' : `${capital(inWords(count))} members`}, one cluster,\non this computer.`}

@@ -22,15 +22,25 @@ interface Preview {
 const fail = (title: string, { message }: HostError): void =>
   showNote({ title, original: message, icon: CircleX, tone: 'bad' });
 
-export function Transfer({ names }: { readonly names: readonly string[] }): ReactElement {
+export function ExportConnections({ names }: { readonly names: readonly string[] }): ReactElement {
   const { window: link } = useTabs();
-  const list = useTabsState((state) => state.list);
-  const [preview, setPreview] = useState<Preview | null>(null);
   const exportAll = async (): Promise<void> => {
     const answer = await link.request('connections.export', { names: [...names] });
     if (!answer.ok) return fail('Could not export the connections.', answer.error);
     download('kapacitor-connections.json', answer.value.text);
   };
+
+  return (
+    <Button look="ghost" icon={Upload} onClick={exportAll}>
+      Export
+    </Button>
+  );
+}
+
+export function ImportConnections(): ReactElement {
+  const { window: link } = useTabs();
+  const list = useTabsState((state) => state.list);
+  const [preview, setPreview] = useState<Preview | null>(null);
   const read = async (file: File): Promise<void> => {
     const text = await readChosenFile(file);
     if (text === null) return;
@@ -45,17 +55,12 @@ export function Transfer({ names }: { readonly names: readonly string[] }): Reac
     });
   };
   return (
-    <div className="ml-auto flex gap-1">
-      <FileButton look="ghost" icon={Download} label="Connections file" accept=".json" onFile={read}>
+    <>
+      <FileButton icon={Download} label="Connections file" accept=".json" onFile={read}>
         Import connections
       </FileButton>
-      {names.length > 0 && (
-        <Button look="ghost" icon={Upload} onClick={exportAll}>
-          Export
-        </Button>
-      )}
       {preview !== null && <ImportDialog {...preview} onClose={() => setPreview(null)} />}
-    </div>
+    </>
   );
 }
 

@@ -8,7 +8,7 @@ import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 // The app lazy-loads this screen. Importing it here makes it open immediately. The test can't wait for it to load,
 // because the test's clock is frozen.
 import './topics-screen.tsx';
-import { openNewHandler } from '../../shared/app/session.ts';
+import { openNewHandler, session } from '../../shared/app/session.ts';
 import { FakeApiError } from '../../testing/fake-api.ts';
 
 async function openTopics(scene: string): Promise<RenderedLab> {
@@ -55,6 +55,30 @@ test('a handler in a script is listed under the name of its task', async () => {
 
   expect(rowText('door')).toContain('in its script');
   expect(rowText('post-0')).toContain('HTTP POST example.com/door');
+});
+
+test('a topic does not count a task that is gone, although it has its alerts', async () => {
+  const lab = await openTopics('topics');
+  expect(rowText('cpu-alerts')).toContain('1 task');
+
+  lab.host.options.api['GET /tasks'] = () => ({
+    tasks: [aTask('renamed', { script: "stream|from()|alert().topic('cpu-alerts')" })],
+  });
+  readAgain();
+  await lab.pass(1_500);
+
+  await lab.user.click(screen.getByRole('button', { name: 'cpu-alerts' }));
+  expect(rowText('cpu-alerts')).toContain('1 task ');
+  expect(screen.getByRole('region', { name: 'Topic cpu-alerts' }).textContent).toMatch(/SourcesrenamedOwners/);
+});
+
+test('a click on a member in the sidebar shows it in Topology', async () => {
+  const lab = await openTopics('topics');
+  await lab.user.click(screen.getByRole('link', { name: /^kapacitor-2/ }));
+  await lab.pass(200);
+
+  expect(screen.getByRole('main', { name: 'Topology' })).toBeTruthy();
+  expect(session.getState().selection).toEqual({ kind: 'member', name: 'kapacitor-2' });
 });
 
 test('hidden scripts are not counted, and hidden options are not printed', async () => {

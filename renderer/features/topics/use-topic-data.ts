@@ -12,7 +12,7 @@ import { inlineSpecs } from '../../../member/handlers/routes/inline-specs.ts';
 import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { isUnchecked, useFiring, useTopics } from '../../shared/alerts/use-firing.ts';
 import type { BacklogRow } from '../../shared/api/backlogs.ts';
-import { useCatalog } from '../../shared/api/catalog.ts';
+import { useCatalog, useCatalogs } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
 import { useAsked, useEachLive, type Live } from '../../shared/api/use-live.ts';
@@ -61,11 +61,11 @@ const mostReadAtOnce = { connection: 12, lab: 100 };
  */
 export function useTopicData(own: string | null, shown: readonly string[], backlogs: readonly BacklogRow[]): TopicData {
   const listed = useTopics();
-  const alerts = useHost((host) => host.alerts);
   const asked = useAsked();
   const [member = null] = asked;
   const lists = useEachLive(asked, listTopics);
   const tasks = useCatalog(member)?.tasks;
+  const alerts = useAlertsOfExistingTasks(tasks, asked);
   const publishers = useMemo(
     () =>
       grouped(
@@ -132,6 +132,28 @@ export function useTopicData(own: string | null, shown: readonly string[], backl
     backlogs,
   ]);
 }
+
+/** The recent alerts, without those of tasks that have been deleted or renamed since. `tasks` are one member's. */
+function useAlertsOfExistingTasks(
+  tasks: readonly ListedTask[] | undefined,
+  members: readonly string[],
+): readonly AlertRecord[] {
+  const alerts = useHost((host) => host.alerts);
+  const ids = useMemo(() => tasks && new Set(tasks.map(({ id }) => id)), [tasks]);
+
+  // Another member may have a task that this one lacks.
+  const hasOtherTask = ids !== undefined && alerts.some(({ task }) => task !== '' && !ids.has(task));
+  const catalogs = useCatalogs(hasOtherTask ? members : noMembers);
+
+  return useMemo(() => {
+    if (ids === undefined) return alerts;
+
+    const elsewhere = new Set([...catalogs.values()].flatMap((catalog) => catalog.tasks.map(({ id }) => id)));
+    return alerts.filter(({ task }) => ids.has(task) || elsewhere.has(task));
+  }, [alerts, ids, catalogs]);
+}
+
+const noMembers: readonly string[] = [];
 
 const byName = (a: TopicRow, b: TopicRow): number => (a.name < b.name ? -1 : 1);
 

@@ -2,7 +2,7 @@
 import { Fragment, type ReactElement } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost, useIsLab, useWorld } from '../../shared/app/lab-context.tsx';
-import { goTo, select, useSession } from '../../shared/app/session.ts';
+import { goTo, select, session, useSession } from '../../shared/app/session.ts';
 import { MemberName } from '../../shared/text/member-name.tsx';
 import { topicScene } from '../../state/selectors/deliveries.ts';
 import { statusWord } from '../../state/selectors/member-words.ts';
@@ -89,8 +89,8 @@ function MemberLink({ member, note, isCrowded }: MemberLinkProps): ReactElement 
         href={`#member=${member.name}`}
         onClick={(event) => {
           event.preventDefault();
-          // A lab's other screens follow the selection, but a connection's don't.
-          if (!isLab) goTo('topology');
+          // Beside Topology, only a lab's Configuration shows the selected member.
+          if (!isLab || session.getState().screen !== 'configuration') goTo('topology');
           select({ kind: 'member', name: member.name });
         }}
         onDoubleClick={() => {

@@ -2,11 +2,12 @@
 import { EditorView } from '@codemirror/view';
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
 import { grouped } from '../../../../member/base/grouped.ts';
+import { useInspectorOpen } from '../../../shared/app/use-inspector.ts';
 import { exceptionsOf, type FileOption } from '../../../shared/services/member-values.ts';
 import { SwitchButton } from '../../../ui/button.tsx';
 import { CodeEditor, type CursorPlace } from '../../../ui/editor/code-editor.tsx';
 import type { LineNote } from '../../../ui/editor/line-notes.ts';
-import { configLanguage } from '../config-language.ts';
+import { configLanguage, configLanguageWithHelp } from '../config-language.ts';
 
 interface FilePageProps {
   readonly options: readonly FileOption[];
@@ -18,6 +19,7 @@ interface FilePageProps {
 
 export function FilePage({ options, chosen, onChoose, showsDefaults, onShowDefaults }: FilePageProps): ReactElement {
   const [view, setView] = useState<EditorView | null>(null);
+  const isInspectorOpen = useInspectorOpen();
   const lines = linesOf(options);
   const notes = new Map(
     lines.flatMap(({ option }, index) => (option?.versions[1] ? [[index + 1, noteOf(option)]] : [])),
@@ -52,7 +54,7 @@ export function FilePage({ options, chosen, onChoose, showsDefaults, onShowDefau
         label="Running values"
         isReadOnly
         value={lines.map(({ text }) => text).join('\n')}
-        extensions={configLanguage}
+        extensions={isInspectorOpen ? configLanguage : configLanguageWithHelp}
         notes={notes}
         marked={marked}
         onCursor={onCursor}
