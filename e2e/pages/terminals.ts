@@ -29,7 +29,11 @@ export class Terminals {
     return rows.map((row) => row.replaceAll('\u00a0', ' ').trimEnd()).filter((row) => row !== '');
   }
 
+  /** In a low dock, this first brings the member's tab to the front. */
   async expectPrompt(member: string): Promise<void> {
+    await expect(this.page.getByRole('group', { name: /^Terminal / }).first()).toBeVisible({ timeout: 15_000 });
+    if (!(await this.pane(member).isVisible())) await this.front(member);
+
     await expect.poll(async () => (await this.rows(member)).at(-1), { timeout: 15_000 }).toBe(`${member}$`);
   }
 

@@ -135,3 +135,12 @@ test.each([
   expect(await planned(before, after)).toEqual([`disk_full: Warning: ${text}`]);
   expect(await planned(before, after, 4)).toEqual([`disk_full: ${older}: ${text}`]);
 });
+
+test('does not repeat that a topic has no handlers, if the check of the file has said so', async () => {
+  const wanted = rule(".topic('nowhere')");
+  const change = { ...nameOfDefinition(wanted), checks: [], steps: [{ member: 'a', had: null, wanted }] };
+  const routes = new RouteChanges([{ name: 'a', before: groupDefinitions([]), api: apiWith([]) }], new Outlines());
+  const remarks = async (unhandledTopics) => (await routes.checks([{ ...change, unhandledTopics }], 5)).value.size;
+
+  expect([await remarks(['other']), await remarks(['nowhere'])]).toEqual([1, 0]);
+});
