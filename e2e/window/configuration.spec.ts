@@ -73,6 +73,30 @@ test("a wrong value is refused with the member's own message, a right one applie
   expect(readFileSync(file, 'utf8')).toBe(before.replace('"2s"', '"3s"'));
 });
 
+test('an option has a tooltip only while the inspector is closed, and typing removes it', async ({ lab }) => {
+  const { page } = lab;
+  await lab.goTo('Configuration');
+  await page.getByRole('tab', { name: 'kapacitor-2' }).click();
+  const line = editorOf(lab, 'kapacitor-2').locator('.cm-line').filter({ hasText: 'delay-per-member' });
+  const tooltip = page.locator('.cm-option-help');
+  const onKey = { position: { x: 60, y: 8 } };
+
+  await page.getByRole('button', { name: 'Close inspector' }).click();
+  await line.click(onKey);
+  await line.hover({ position: { x: 70, y: 8 } });
+  await expect(tooltip).toBeVisible();
+
+  await page.keyboard.type('x');
+  await expect(tooltip).toBeHidden();
+  await page.keyboard.press('Backspace');
+
+  await line.hover(onKey);
+  await expect(tooltip).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+i');
+  await expect(page.getByRole('complementary', { name: 'Inspector' })).toBeVisible();
+  await expect(tooltip).toBeHidden();
+});
+
 test('a file with which the member does not start is taken back', async ({ lab }) => {
   const { page, home } = lab;
   const file = join(folderOf(home, 'kapacitor-2'), 'kapacitor.conf');
@@ -160,28 +184,4 @@ test('predicts what other settings would do, and measures it on the lab within 2
     async () => (await labCommand(home, 'config', 'kapacitor-1')).includes('delay-per-member = "2s"'),
     60_000,
   );
-});
-
-test('an option has a tooltip only while the inspector is closed, and typing removes it', async ({ lab }) => {
-  const { page } = lab;
-  await lab.goTo('Configuration');
-  await page.getByRole('tab', { name: 'kapacitor-2' }).click();
-  const line = editorOf(lab, 'kapacitor-2').locator('.cm-line').filter({ hasText: 'delay-per-member' });
-  const tooltip = page.locator('.cm-option-help');
-  const onKey = { position: { x: 60, y: 8 } };
-
-  await page.getByRole('button', { name: 'Close inspector' }).click();
-  await line.click(onKey);
-  await line.hover({ position: { x: 70, y: 8 } });
-  await expect(tooltip).toBeVisible();
-
-  await page.keyboard.type('x');
-  await expect(tooltip).toBeHidden();
-  await page.keyboard.press('Backspace');
-
-  await line.hover(onKey);
-  await expect(tooltip).toBeVisible();
-  await page.keyboard.press('ControlOrMeta+i');
-  await expect(page.getByRole('complementary', { name: 'Inspector' })).toBeVisible();
-  await expect(tooltip).toBeHidden();
 });

@@ -1,8 +1,8 @@
 /** The sidebar’s list of members, each with its status and a short note. */
 import { Fragment, type ReactElement } from 'react';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useHost, useIsLab, useWorld } from '../../shared/app/lab-context.tsx';
-import { goTo, select, session, useSession } from '../../shared/app/session.ts';
+import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
+import { goTo, select, useSession } from '../../shared/app/session.ts';
 import { MemberName } from '../../shared/text/member-name.tsx';
 import { topicScene } from '../../state/selectors/deliveries.ts';
 import { statusWord } from '../../state/selectors/member-words.ts';
@@ -73,7 +73,6 @@ interface MemberLinkProps {
 }
 
 function MemberLink({ member, note, isCrowded }: MemberLinkProps): ReactElement {
-  const isLab = useIsLab();
   const { isNarrow } = useFrame();
   const isOn = useSession(
     (state) => state.screen === 'topology' && state.selection.kind === 'member' && state.selection.name === member.name,
@@ -89,11 +88,6 @@ function MemberLink({ member, note, isCrowded }: MemberLinkProps): ReactElement 
         href={`#member=${member.name}`}
         onClick={(event) => {
           event.preventDefault();
-          // Beside Topology, only a lab's Configuration shows the selected member.
-          if (!isLab || session.getState().screen !== 'configuration') goTo('topology');
-          select({ kind: 'member', name: member.name });
-        }}
-        onDoubleClick={() => {
           goTo('topology');
           select({ kind: 'member', name: member.name });
         }}
