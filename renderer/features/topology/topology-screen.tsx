@@ -32,7 +32,7 @@ const lowBelow = 220;
 const slimLowBelow = 300;
 
 /** One column of faults scrolls below this height. Two need this width, together with the map. */
-const twoColumns = { belowHeight: 517, fromWidth: 1_060 };
+const twoColumns = { belowHeight: 509, fromWidth: 1_060 };
 
 export function TopologyScreen(): ReactElement {
   useSharedInflux();

@@ -8,7 +8,7 @@ import { Button } from '../../ui/button.tsx';
 import { useSize } from '../../ui/use-size.ts';
 
 /** The room that all twelve switches need before they are enlarged. */
-const panelSize = { width: 330, height: 482 };
+const panelSize = { width: 330, height: 474 };
 
 const hide = (): void => session.setState({ areFaultsOnStage: false });
 

@@ -119,7 +119,7 @@ function Group({ id, board, isShort, label, title, chooser }: GroupProps): React
       aria-label={label}
       data-group={id}
       tabIndex={-1}
-      className="border-b border-line-1 px-2 py-[5px] outline-none last:border-b-0"
+      className="border-b border-line-1 px-2 py-1 outline-none last:border-b-0"
     >
       {title !== undefined && (
         <div className="flex h-[33px] items-center gap-2 px-2">
