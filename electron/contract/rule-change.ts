@@ -177,6 +177,8 @@ const unfinishedChange = z.object({
 
 const ruleOutcome = unfinishedChange.extend({
   members: z.array(memberOutcome).readonly(),
+  /** The one of `left` that is about the task itself. `members` says the same for each member. */
+  leftOfTask: z.string().optional(),
   /** The alerts that have opened since the plan, and that it leaves behind. For a save, the page must still pick those. */
   opened: z.array(ruleAlert).readonly(),
   /** Why something is left. */

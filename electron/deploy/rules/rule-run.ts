@@ -31,6 +31,8 @@ export type StageCommand = Omit<RuleCommand, 'line'> & { readonly words: readonl
 export interface Stage {
   /** What is left if the change stops before this stage is over. It has no secret. */
   readonly left: string;
+  /** True if it writes the task itself, and each member gets an outcome. */
+  readonly writesTask?: boolean;
   readonly commands: readonly StageCommand[];
   /**
    * By default, a stage runs only if nothing has failed. One that needs `some-task` also runs if only some members have
@@ -133,6 +135,7 @@ export async function runRuleChange(
     opened: run.opened,
     failures,
     left: left(),
+    leftOfTask: [...undone].find(({ writesTask }) => writesTask === true)?.left,
     retry: canRetry ? run.retry : null,
     force: canRetry ? forcedIntent(run.retry, failed[0], failures) : null,
     undo: change.undo !== undefined && changed.length > 0 ? change.undo(changed) : null,

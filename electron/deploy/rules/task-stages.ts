@@ -241,6 +241,7 @@ export function taskStage({ targets, writes, done, onRefused, isFirstPart = fals
 
   return {
     left: `${targets.id} might not have been ${done}${place}.`,
+    writesTask: true,
     commands,
     async run(run) {
       const { api, clock } = run.cluster;

@@ -151,7 +151,7 @@ class TaskSave {
     const ticked = failures.map(({ member }) => member);
 
     // The dialog's rows say enough about the task itself.
-    const left = outcome.left.filter((text) => !text.startsWith(`${content.id} might not have been`));
+    const left = outcome.left.filter((text) => text !== outcome.leftOfTask);
     const members = await askForMembers(this.#cluster, { content, ticked, outcomes: this.#outcomes, left });
     return members && { ...outcome.retry, ...this.#targets(members) };
   }
