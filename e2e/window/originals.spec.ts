@@ -29,6 +29,10 @@ test('originals open on what is broken, and their rules have names and a history
       await problem.getByRole('button', { name: 'Queue age' }).click();
       await expect(page.getByRole('heading', { name: 'Queue age', level: 1 })).toBeVisible();
     });
+    await test.step('a rule with an open alert is firing', async () => {
+      await open('Tasks');
+      await expect(page.getByRole('row', { name: /^CPU high/ })).toContainText('Critical');
+    });
     await test.step('names and the history', async () => {
       await open('Topics and handlers');
       await expect(main).toContainText('CPU high');

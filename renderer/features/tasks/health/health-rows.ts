@@ -11,6 +11,7 @@ import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { factsOf, type TaskFacts } from '../../../shared/tasks/task-facts.ts';
 import type { TaskRow } from '../task-rows.ts';
 import { diagnose, type Diagnosis, type Evidence } from './diagnosis.ts';
+import { inferredAlerts, namedAlerts } from './task-alerts.ts';
 import type { Findings } from './use-findings.ts';
 
 /** A task with its problems, its counters and its open alerts. */
@@ -26,8 +27,10 @@ export interface HealthRow extends TaskRow {
   readonly pointsPerSecond: number | null;
   readonly errors: number | null;
   readonly worstNode: string | null;
-  /** Null if the members don't say which task has raised an alert. */
+  /** Its open alerts. Null if they are unknown, which on an original includes that none is known to be its own. */
   readonly firing: readonly Firing[] | null;
+  /** True if an original has an open alert that this task or another one may have raised. */
+  readonly mayBeFiring: boolean;
   /** Where the members say that it sends. Only a login that can't see the script asks them. */
   readonly reportedReceivers: readonly ReportedReceiver[] | null;
 }
@@ -38,8 +41,10 @@ interface Readings {
   readonly figures: ReadonlyMap<string, ReadonlyMap<string, TaskFigures>>;
   readonly loaded: ReadonlyMap<string, readonly LoadedDefinition[]>;
   readonly findings: ReadonlyMap<string, Findings>;
-  /** The open alerts. Null if the members don't say which task has raised one. */
-  readonly firing: readonly Firing[] | null;
+  /** The open alerts. Null until they have been read. */
+  readonly alerts: readonly Firing[] | null;
+  /** Whether the members say which task has raised an alert. */
+  readonly namesTasks: boolean;
   /** The `host:port` of each member's API. */
   readonly addresses: Readonly<Record<string, string>>;
   readonly answering: readonly string[];
@@ -55,7 +60,7 @@ export function healthRows(rows: readonly TaskRow[], readings: Readings, now: nu
   const members = [...catalogs.keys()];
   const away = answering.length === 0 ? [] : members.filter((name) => !answering.includes(name));
 
-  const firing = readings.firing && grouped(readings.firing, ({ task }) => task);
+  const alertsOf = readings.namesTasks ? namedAlerts(readings.alerts) : inferredAlerts(readings.alerts ?? [], rows);
   const loadedTasks = [...readings.loaded.values()].flat().filter(({ kind }) => kind === 'task');
   const loaded = grouped(loadedTasks, ({ id }) => id);
   const stopped = grouped(stoppedTasks(catalogs), ({ id }) => id);
@@ -86,7 +91,7 @@ export function healthRows(rows: readonly TaskRow[], readings: Readings, now: nu
       diagnoses,
       source: loaded.has(id) ? loadSource : sourceName(model, catalog),
       stoppedOn: stopped.get(id)?.map(({ member }) => member) ?? [],
-      firing: firing && (firing.get(id) ?? []),
+      ...alertsOf(id),
       reportedReceivers: reports.find(({ receivers }) => receivers)?.receivers ?? null,
     };
   });

@@ -22,7 +22,7 @@ import { needsAttention, type Diagnosis } from './diagnosis.ts';
 import type { HealthRow } from './health-rows.ts';
 import { useOutageText } from './task-problems.tsx';
 import type { TaskReceiver } from './task-receivers.ts';
-import { lookOf, quietState, subjectsText, worstFirst } from './task-state.ts';
+import { quietState, stateLook, subjectsText, worstFirst } from './task-state.ts';
 import { useSending, type Wirings } from './use-sending.ts';
 
 interface TaskCellsProps {
@@ -36,7 +36,7 @@ interface TaskCellsProps {
 export const TaskCells = memo(function TaskCells({ row, wirings, isQuiet, showsErrors }: TaskCellsProps): ReactElement {
   const { isSlim } = useFrame();
   const [diagnosis] = row.diagnoses;
-  const { icon, ink } = lookOf(diagnosis);
+  const { icon, ink } = stateLook(row);
   const alerts = worstFirst(row.firing ?? []);
   const hasProblem = needsAttention(diagnosis);
   const level = hasProblem ? undefined : alerts[0]?.level;

@@ -17,6 +17,11 @@ export function lookOf(diagnosis: Diagnosis) {
   return { icon: diagnosis.kind === 'disabled' ? CirclePause : CircleHelp, ink: 'text-ink-2' };
 }
 
+/** The icon and the colour beside `quietState`. */
+export function stateLook({ diagnoses: [diagnosis], mayBeFiring }: HealthRow) {
+  return diagnosis.kind === 'well' && mayBeFiring ? { icon: CircleHelp, ink: 'text-suspect' } : lookOf(diagnosis);
+}
+
 /** Whether a task without listed alerts is known to have none. */
 export function useIsQuiet(): boolean {
   const { isWhole, alerts } = useFiring();
@@ -24,12 +29,13 @@ export function useIsQuiet(): boolean {
 }
 
 /** The state of a task, apart from its open alerts. */
-export function quietState({ diagnoses: [{ kind }], firing, facts }: HealthRow, isQuiet: boolean): string {
+export function quietState({ diagnoses: [{ kind }], firing, mayBeFiring, facts }: HealthRow, isQuiet: boolean): string {
   // Other points may be arriving all the while.
   if (kind === 'waiting' && facts.measurements.length > 0) return `Waiting for ${listed(facts.measurements)}`;
   if (isProblem(kind)) return problems[kind];
   if (kind === 'unknown') return 'Unknown';
   if (kind === 'disabled') return 'Disabled';
+  if (mayBeFiring) return 'May be firing';
 
   const hasAlerts = facts.topics.length > 0 || facts.hasHandlers;
   return firing !== null && isQuiet && hasAlerts ? 'OK' : 'Running';

@@ -69,7 +69,7 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
   const areOriginals = useLacks('alerts');
 
   const rows = useMemo(() => taskRows(new Map(Array.from(catalogs, ([name, { tasks }]) => [name, tasks]))), [catalogs]);
-  const firing = capable.length > 0 ? alerts : null;
+  const namesTasks = capable.length > 0;
 
   return useMemo(() => {
     if (catalogs.size === 0) return null;
@@ -79,7 +79,8 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
       figures,
       loaded,
       findings,
-      firing,
+      alerts,
+      namesTasks,
       addresses,
       answering,
       areOriginals,
@@ -87,7 +88,19 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
     };
 
     return healthRows(rows, readings, wallNow());
-  }, [addresses, answering, areOriginals, catalogs, figures, findings, firing, loaded, rows, sharesHandlers]);
+  }, [
+    addresses,
+    alerts,
+    answering,
+    areOriginals,
+    catalogs,
+    figures,
+    findings,
+    loaded,
+    namesTasks,
+    rows,
+    sharesHandlers,
+  ]);
 }
 
 /** The `host:port` of each member's API, by the member's name. */

@@ -20,7 +20,7 @@ import type { RuleDestination } from '../form/use-destination.ts';
 import { isWorthNotice } from '../health/diagnosis.ts';
 import type { HealthRow } from '../health/health-rows.ts';
 import type { Sending, TaskReceiver } from '../health/task-receivers.ts';
-import { lookOf, quietState, subjectsText, useIsQuiet, worstFirst } from '../health/task-state.ts';
+import { quietState, stateLook, subjectsText, useIsQuiet, worstFirst } from '../health/task-state.ts';
 import { useSending, useWirings } from '../health/use-sending.ts';
 import { changeRule, handlerNames } from '../life/change-rule.ts';
 import { judgeEdit } from '../life/left-behind.ts';
@@ -49,7 +49,7 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
       {worst !== undefined && (
         <StatusLink
           glyph={<SeverityGlyph of={worst.level} size={14} />}
-          onClick={() => openSearch(row.id, 'alerts', 'firing')}
+          onClick={() => openSearch(worst.task === undefined ? worst.topic : row.id, 'alerts', 'firing')}
         >
           <b className="font-semibold">{capital(worst.level.toLowerCase())}</b> for {subjectsText(alerts)} since{' '}
           {sinceText(startOf(worst, changes).sinceMs)}
@@ -65,7 +65,7 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
 /** The task's state apart from its alerts. A remark that gets no line of its own follows it. */
 function TaskState({ row, isQuiet }: { readonly row: HealthRow; readonly isQuiet: boolean }): ReactElement {
   const [diagnosis] = row.diagnoses;
-  const { icon, ink } = lookOf(diagnosis);
+  const { icon, ink } = stateLook(row);
   const state = row.enabledOn.length === 0 ? 'Disabled' : quietState(row, isQuiet);
   const hasRemark = diagnosis.kind !== 'well' && diagnosis.kind !== 'disabled' && !row.diagnoses.some(isWorthNotice);
 

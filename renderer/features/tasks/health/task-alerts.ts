@@ -1,0 +1,37 @@
+/** Finds out which open alerts belong to which task. This module has no side effects. */
+import { strandedBy } from '../../../../electron/contract/stranded.ts';
+import type { Firing } from '../../../../member/api/firing-account.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import { factsOf } from '../../../shared/tasks/task-facts.ts';
+import type { TaskRow } from '../task-rows.ts';
+import type { HealthRow } from './health-rows.ts';
+
+type AlertsOfTask = (task: string) => Pick<HealthRow, 'firing' | 'mayBeFiring'>;
+
+/** For members that name each alert's task. `alerts` is null until they have been read. */
+export function namedAlerts(alerts: readonly Firing[] | null): AlertsOfTask {
+  const byTask = alerts && grouped(alerts, ({ task }) => task);
+  return (task) => ({ firing: byTask && (byTask.get(task) ?? []), mayBeFiring: false });
+}
+
+/** An original names no task. An alert is a task's if no other script sends an ID of that form to its topic. */
+export function inferredAlerts(alerts: readonly Firing[], rows: readonly TaskRow[]): AlertsOfTask {
+  const publishers = rows.flatMap(({ id, model }) => {
+    const { outline, topics } = factsOf(model);
+    return [...new Set(topics)].map((topic) => ({ id, outline, topic }));
+  });
+  const byTopic = grouped(publishers, ({ topic }) => topic);
+
+  const possibleTasks = (alert: Firing): readonly string[] => {
+    if (alert.task !== undefined) return [alert.task];
+
+    const fitting = (byTopic.get(alert.topic) ?? []).filter((task) => strandedBy(alert, [task], []) !== undefined);
+    return fitting.map(({ id }) => id);
+  };
+
+  const matches = alerts.map((alert) => ({ alert, tasks: possibleTasks(alert) }));
+  const certain = grouped(matches, ({ tasks }) => (tasks.length === 1 ? tasks[0] : undefined));
+  const suspects = new Set(certain.get(undefined)?.flatMap(({ tasks }) => tasks));
+
+  return (task) => ({ firing: certain.get(task)?.map(({ alert }) => alert) ?? null, mayBeFiring: suspects.has(task) });
+}
