@@ -23,8 +23,8 @@ interface NewRuleDialogProps {
 type Matcher = (...texts: readonly string[]) => boolean;
 
 const recentSeconds = 300;
-/** Longer lists are folded after this many rows. */
-const firstRows = 5;
+/** How many measurements fill their column, and how many are shown if templates need room below them. */
+const firstRows = { alone: 9, aboveTemplates: 5 };
 
 export function NewRuleDialog({ tasks, templates }: NewRuleDialogProps): ReactElement {
   const [search, setSearch] = useState('');
@@ -38,6 +38,8 @@ export function NewRuleDialog({ tasks, templates }: NewRuleDialogProps): ReactEl
   const shipped = useMemo(() => shippedStarts(isRead ? known : null, tasks), [isRead, known, tasks]);
   const ownTemplates = templateStarts(templates, tasks).filter(({ id }) => matches(id));
   const ownData = measurements.filter(({ name, measurement }) => matches(name, ...measurement.fields));
+
+  const roomForData = ownTemplates.length > 0 ? firstRows.aboveTemplates : firstRows.alone;
 
   const foot = (
     <>
@@ -78,7 +80,7 @@ export function NewRuleDialog({ tasks, templates }: NewRuleDialogProps): ReactEl
           <div className={classes(column, '@min-[640px]:w-[46.5%] @min-[640px]:border-r')}>
             {!isSearching && <UnsavedDraft templates={templates} />}
             <Group title="From your data" note={dataNote(error?.message, isRead, known.length, ownData.length)}>
-              <DataRows starts={ownData} isSearching={isSearching} />
+              <DataRows starts={ownData} foldAfter={isSearching ? Infinity : roomForData} />
             </Group>
             {ownTemplates.length > 0 && (
               <Group title="From a template">
@@ -150,10 +152,10 @@ function UnsavedDraft({ templates }: Pick<NewRuleDialogProps, 'templates'>): Rea
 
 function DataRows({
   starts,
-  isSearching,
+  foldAfter,
 }: {
   readonly starts: readonly DataStart[];
-  readonly isSearching: boolean;
+  readonly foldAfter: number;
 }): ReactElement {
   const rows = starts.map(({ name, measurement: { db, rp, name: measurement, fields }, rules }) => (
     <StartRow
@@ -166,7 +168,7 @@ function DataRows({
     />
   ));
 
-  const shown = isSearching || rows.length <= firstRows + 1 ? rows.length : firstRows;
+  const shown = rows.length <= foldAfter + 1 ? rows.length : foldAfter;
 
   return (
     <>
@@ -278,10 +280,12 @@ function StartRow({ icon, name, detail, note, isFallback, onClick }: StartRowPro
       )}
     >
       {icon !== undefined && <Icon of={icon} size={14} className="shrink-0 text-ink-2" />}
-      <span title={name} className="min-w-[78px] truncate">
+      <span title={name} className={classes('truncate', detail !== undefined && 'w-[42%] shrink-0')}>
         {name}
       </span>{' '}
-      <span className="min-w-0 flex-1 truncate text-xs text-ink-3">{detail}</span>{' '}
+      <span title={detail} className="min-w-0 flex-1 truncate text-xs text-ink-3">
+        {detail}
+      </span>{' '}
       <span className="shrink-0 text-xs text-ink-3">{note}</span>
     </button>
   );

@@ -1,4 +1,5 @@
 /** Lists what a new rule can start from. This module has no side effects. */
+import { inputs } from '../../../../electron/contract/sample-data.ts';
 import { ruleFacts, ruleId, type RuleId } from '../../../../electron/contract/shipped-rules.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import type { ListedTask, ListedTemplate } from '../../../shared/api/tasks.ts';
@@ -25,7 +26,10 @@ export interface TemplateStart {
   readonly tasks: number;
 }
 
-/** Those without a rule come first. */
+/** Telegraf's measurements that a lab makes up. Ready-made rules cover them. */
+const sampleNames: ReadonlySet<string> = new Set(['cpu', ...inputs]);
+
+/** The user's own measurements come before the samples, and among each, those without a rule come first. */
 export function dataStarts(
   measurements: readonly KnownMeasurement[],
   tasks: readonly ListedTask[],
@@ -42,8 +46,10 @@ export function dataStarts(
     return { measurement, name: isUnique ? name : `${db}.${rp}.${name}`, rules: readers.get(name)?.length ?? 0 };
   });
 
+  const rank = ({ measurement, rules }: DataStart): number =>
+    (sampleNames.has(measurement.name) ? 2 : 0) + Math.sign(rules);
   // The order must not follow the number of points, or rows would move under the pointer.
-  return starts.sort((a, b) => Math.sign(a.rules) - Math.sign(b.rules) || a.name.localeCompare(b.name));
+  return starts.sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name));
 }
 
 const shippedRules = ruleId.options.map((id) => ({ id, ...ruleFacts(shippedScript(id)) }));
