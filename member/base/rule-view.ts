@@ -87,6 +87,8 @@ export interface ViewGroup {
   /** How many series it mixes. */
   readonly series: number;
   readonly change: ViewChange | null;
+  /** Set if its value is a deadman's count of points. `silentSinceMs` is its last point's time, once it has fallen silent. */
+  readonly deadman?: { readonly silentSinceMs: number | null };
   /** Only the first groups and the wanted ones have one. For a state, 1 means that it is met. */
   readonly curve?: Curve;
   /** The threshold, if it is read from the data. */

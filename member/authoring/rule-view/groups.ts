@@ -136,6 +136,7 @@ export function rankGroups(input: GroupsInput, changes: ReadonlyMap<string, View
       reset: worst?.level ? resetOf(chart, standing, worst.level) : null,
       series: trace.series,
       change: changes.get(key) ?? null,
+      ...(chart.alert.watchedName !== '' && { deadman: { silentSinceMs: silentSince(curve, trace) } }),
     };
     return { row, curve: curveOf(charted, group) };
   });
@@ -173,6 +174,12 @@ function decidingOf(
   const own = all.filter(({ chart }) => chart.alert.name === worst.node);
   const met = own.filter(({ standing }) => isMet(standing));
   return met.find(({ standing }) => 'level' in standing && standing.level === worst.level) ?? met[0] ?? own[0] ?? first;
+}
+
+/** The time of a group's last point, if a deadman counts none, and none has arrived since that count fell to 0. */
+function silentSince(counts: readonly Reading[], { lastMs }: Trace): number | null {
+  const firstZero = counts[counts.findLastIndex(({ value }) => value !== 0) + 1];
+  return firstZero !== undefined && lastMs > 0 && lastMs <= firstZero.atMs ? lastMs : null;
 }
 
 /** Null if both charts have the same value. */

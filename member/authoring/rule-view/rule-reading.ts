@@ -82,6 +82,19 @@ export function titleOf({ kind }: PipelineNode): string {
   return kind === 'influxdb_out' ? 'influxDBOut' : kind.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
 }
 
+/** How a node is named to the user. The two that `deadman` adds are in no line of their own, and take the deadman's. */
+export function describeNode(node: PipelineNode, { places }: PipelineDefinition): { title: string; line: number } {
+  const ownLine = places.get(node.name)?.line;
+  if (ownLine !== undefined) return { title: titleOf(node), line: ownLine };
+
+  let next = node.children[0];
+  while (next !== undefined && !places.has(next.name)) next = next.children[0];
+
+  const isOfDeadman = next instanceof AlertNode && next.watchedName !== '';
+  const title = isOfDeadman ? `deadman’s ${titleOf(node)}` : titleOf(node);
+  return { title, line: places.get(next?.name ?? '')?.line ?? 0 };
+}
+
 /** How far before now each slice of the data ends. The first is 0. */
 export function sliceOffsetsMs({ nodes }: PipelineDefinition): readonly number[] {
   const shifts = nodes.map(totalShiftSeconds).filter((seconds) => seconds > longestLeadInShiftSeconds);

@@ -25,7 +25,7 @@ import type { PreviewAlert, PreviewNode } from '../preview/outcome.ts';
 import type { Observer } from '../preview/world.ts';
 import { changesOf, groupName, rankChanges, rankGroups, tellingTags } from './groups.ts';
 import { curveOf, Readings } from './readings.ts';
-import { chartsOf, isolatingTags, startBoundOf, titleOf, type Charted } from './rule-reading.ts';
+import { chartsOf, describeNode, isolatingTags, startBoundOf, type Charted } from './rule-reading.ts';
 import { SeriesWatch } from './series-watch.ts';
 import { msOf, spellsOf } from './spells.ts';
 import { fixedThresholds } from './standing.ts';
@@ -242,10 +242,10 @@ function troubleOf(
   const scene = { node, counted, dbrps, known: data.known, inputs: parents.map((name) => traffic.of(name)) };
   if (stop !== undefined) return { stop: explainStop(scene), error: null };
 
-  const line = definition.places.get(node.name)?.line ?? 0;
+  const { title, line } = describeNode(node, definition);
   return {
     stop: null,
-    error: `The ${titleOf(node)} in line ${line} fails for every point. ${failureText(scene) ?? ''}`.trim(),
+    error: `The ${title} in line ${line} fails for every point. ${failureText(scene) ?? ''}`.trim(),
   };
 }
 

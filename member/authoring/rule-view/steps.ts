@@ -3,7 +3,7 @@ import type { ViewStep } from '../../base/rule-view.ts';
 import { AlertNode } from '../../pipeline/nodes/alert/alert.ts';
 import { FromNode } from '../../pipeline/nodes/from.ts';
 import type { PreviewEffect } from '../preview/outcome.ts';
-import { titleOf } from './rule-reading.ts';
+import { describeNode } from './rule-reading.ts';
 import type { Replayed } from './see-rule.ts';
 import type { Traffic } from './traffic.ts';
 import { shownValue } from './traffic.ts';
@@ -24,9 +24,8 @@ export function stepsOf(
     const { emitted, errors, lastError, sent, cutSent } = counted;
     const step = {
       node: node.name,
-      title: titleOf(node),
+      ...describeNode(node, definition),
       measurement: node instanceof FromNode ? node.measurement : '',
-      line: definition.places.get(node.name)?.line ?? 0,
       groups: traffic.of(node instanceof AlertNode ? (node.parents[0]?.name ?? '') : node.name).groups.size,
       received: counted.stats['collected'] ?? 0,
       passed: emitted,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pathOf, separateLabels } from './chart-scale.ts';
+import { pathOf, separateLabels, spreadLabels, stackHeights, tickWords } from './chart-scale.ts';
 
 test('drops a label that would cover an earlier one, and keeps those beside and below it', () => {
   const labels = [
@@ -26,4 +26,39 @@ test('a missing value leaves a gap in the line', () => {
   const curve = [1, 2, null, 4].map((value, index) => [index, value]);
 
   expect(pathOf(curve, same, same)).toBe('M0.0 1.0h0.1L1.0 2.0M3.0 4.0h0.1');
+});
+
+test('the names of lines that end at the floor move up, and not into the lanes', () => {
+  const labels = [{ y: 100 }, { y: 100 }, { y: 100 }];
+
+  expect(spreadLabels(labels, 3, 100).map(({ y }) => y)).toEqual([100, 86, 72]);
+});
+
+test.each([
+  [
+    [20, 80],
+    [20, 80],
+  ],
+  [
+    [80, 75],
+    [80, 60],
+  ],
+  [
+    [100, 100],
+    [90, 70],
+  ],
+  [
+    [12, 10],
+    [30, 10],
+  ],
+])('labels wanted at %j stand at %j', (wanted, stacked) => {
+  expect(stackHeights(wanted, 20, 90)).toEqual(stacked);
+});
+
+test.each([
+  [[0, 2_500, 5_000], '0 2500 5000'],
+  [[0, 5e9, 1e10], '0 5G 10G'],
+  [[1_234_567_000, 1_234_568_000], '1.234567G 1.234568G'],
+])('the ticks %j read %s', (ticks, words) => {
+  expect(ticks.map((tick) => tickWords(tick, ticks)).join(' ')).toBe(words);
 });

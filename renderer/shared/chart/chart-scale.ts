@@ -54,21 +54,43 @@ export function timeTicks(
 
 const labelHeight = 14;
 
-/** Labels come by importance. The first `kept` move aside if they must, and the others give way. */
+/** Labels come by importance. The first `kept` move aside if they must, but not below `floor`. The others give way. */
 export function spreadLabels<Label extends { readonly y: number }>(
   labels: readonly Label[],
   kept: number,
+  floor: number,
 ): readonly Label[] {
   const placed: Label[] = [];
 
   for (const [index, label] of labels.entries()) {
-    const isFree = (y: number): boolean => placed.every((other) => Math.abs(other.y - y) >= labelHeight);
+    const isFree = (y: number): boolean => y <= floor && placed.every((other) => Math.abs(other.y - y) >= labelHeight);
     const shifts = index < kept ? [0, 4, -4, 8, -8, 14, -14, 28, -28] : [0];
     const y = shifts.map((shift) => label.y + shift).find(isFree);
     if (y !== undefined) placed.push({ ...label, y });
   }
 
   return placed;
+}
+
+/** Moves these heights apart until they are `gap` from each other, and none is below `floor`. They keep their order. */
+export function stackHeights(wanted: readonly number[], gap: number, floor: number): readonly number[] {
+  const lowestFirst = wanted.map((y, index) => ({ y, index })).sort((a, b) => b.y - a.y);
+  const stacked = [...wanted];
+
+  let lowestFree = floor;
+  for (const { y, index } of lowestFirst) {
+    stacked[index] = Math.min(y, lowestFree);
+    lowestFree = Math.min(y, lowestFree) - gap;
+  }
+
+  // A stack that has grown beyond the chart's top moves down again, as far as it must.
+  let highestFree = gap / 2;
+  for (const { index } of lowestFirst.toReversed()) {
+    stacked[index] = Math.max(stacked[index] ?? 0, highestFree);
+    highestFree = stacked[index] + gap;
+  }
+
+  return stacked;
 }
 
 interface DotLabel {
@@ -115,15 +137,18 @@ export function pathOf(curve: ChartCurve, x: (ms: number) => number, y: (value: 
   return parts.join('');
 }
 
-/** As in `1.5k`, for an axis. */
-export function tickWords(value: number): string {
-  const [size, unit] = (
-    [
-      [1e12, 'T'],
-      [1e9, 'G'],
-      [1e6, 'M'],
-      [1e3, 'k'],
-    ] as const
-  ).find(([least]) => Math.abs(value) >= 10 * least) ?? [1, ''];
-  return `${Number((value / size).toPrecision(6))}${unit}`;
+const tickUnits = [
+  { size: 1e12, unit: 'T' },
+  { size: 1e9, unit: 'G' },
+  { size: 1e6, unit: 'M' },
+  { size: 1e3, unit: 'k' },
+];
+
+/** As in `1.5k`. All the `ticks` of an axis get the same unit. */
+export function tickWords(tick: number, ticks: readonly number[]): string {
+  const largest = Math.max(...ticks.map(Math.abs));
+  const scale = largest < 10_000 ? undefined : tickUnits.find(({ size }) => largest >= size);
+  if (scale === undefined || tick === 0) return String(Number(tick.toPrecision(6)));
+
+  return `${Number((tick / scale.size).toPrecision(12))}${scale.unit}`;
 }

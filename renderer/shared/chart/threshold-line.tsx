@@ -24,8 +24,8 @@ interface ThresholdLineProps {
   readonly scale: ValueScale;
   readonly left: number;
   readonly right: number;
-  /** Where its label begins, so that it covers no other. */
-  readonly labelLeft: number;
+  /** The label stands left of the plot, where it covers no data. It is this far below the line, to cover no other label. */
+  readonly labelShift: number;
 }
 
 export function thresholdLabel({ look, level, value }: ChartThreshold): string {
@@ -33,9 +33,12 @@ export function thresholdLabel({ look, level, value }: ChartThreshold): string {
   return `${look === 'today' ? 'today’s ' : ''}${word} ${exactWords(value)}`;
 }
 
-export const labelWidth = (threshold: ChartThreshold): number => 18 + 5.8 * thresholdLabel(threshold).length;
+/** Between a label and the plot. */
+export const labelGap = 6;
 
-export function ThresholdLine({ threshold, scale, left, right, labelLeft }: ThresholdLineProps): ReactElement {
+export const labelWidth = (threshold: ChartThreshold): number => 12 + 6.2 * thresholdLabel(threshold).length;
+
+export function ThresholdLine({ threshold, scale, left, right, labelShift }: ThresholdLineProps): ReactElement {
   const { level, look } = threshold;
   /** A moved threshold may rescale the chart, so a drag keeps the scale that it has begun with. */
   const [drag, setDrag] = useState<{
@@ -94,6 +97,8 @@ export function ThresholdLine({ threshold, scale, left, right, labelLeft }: Thre
   const shown = { ...threshold, value };
   const y = scale.y(value);
   const width = labelWidth(shown);
+  const labelLeft = left - labelGap - width;
+  const labelY = y + labelShift;
   const colour = look === 'was' ? 'var(--kl-ink-2)' : levelColours[level];
   const isFilled = look === 'changed';
   return (
@@ -101,9 +106,10 @@ export function ThresholdLine({ threshold, scale, left, right, labelLeft }: Thre
       {slider && <title>Drag to change this threshold</title>}
       {slider && <rect x={left} y={y - 5} width={right - left} height={10} fill="transparent" />}
       <line x1={left} x2={right} y1={y} y2={y} stroke={colour} strokeDasharray={look === 'was' ? '1 3' : '4 3'} />
+      <line x1={left - labelGap} x2={left} y1={labelY} y2={y} stroke={colour} strokeOpacity={0.6} />
       <rect
         x={labelLeft}
-        y={y - 8.5}
+        y={labelY - 8.5}
         width={width}
         height={17}
         rx={8.5}
@@ -114,7 +120,7 @@ export function ThresholdLine({ threshold, scale, left, right, labelLeft }: Thre
       />
       <text
         x={labelLeft + width / 2}
-        y={y + 4}
+        y={labelY + 4}
         textAnchor="middle"
         fill={isFilled ? 'var(--kl-raised)' : colour}
         className="num font-medium"

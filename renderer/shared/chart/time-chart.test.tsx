@@ -30,3 +30,26 @@ it.each([true, false])('with hasZero %s, the axis of a steady value includes 0',
 
   expect(screen.queryByText('0') !== null).toBe(hasZero);
 });
+
+it('keeps the labels of thresholds out of the plot, and off each other and the ticks', () => {
+  const thresholds = [
+    { level: 'CRITICAL', value: 0 },
+    { level: 'WARNING', value: 1 },
+  ];
+  draw([90, 0], { thresholds });
+
+  const [crit, warn] = ['crit 0', 'warn 1'].map((text) => screen.getByText(text).previousElementSibling);
+  const number = (element, name) => Number(element.getAttribute(name));
+  const plotLeft = number(crit.parentElement.querySelector('line'), 'x1');
+  expect(number(crit, 'x') + number(crit, 'width')).toBeLessThan(plotLeft);
+  expect(number(warn, 'y') + number(warn, 'height')).toBeLessThan(number(crit, 'y'));
+  expect(screen.queryByText('0')).toBeNull();
+});
+
+it('makes room for a value of ten digits', () => {
+  draw([], { lines: [{ key: 'a', name: 'database-01', tone: 'chosen', curve: [[0, 9_876_543_210]] }] });
+
+  const label = screen.getByText(/^databas… 9.876.543.210$/);
+  const room = Number(label.closest('svg').getAttribute('width')) - Number(label.getAttribute('x'));
+  expect(room).toBeGreaterThan(6.2 * label.textContent.length);
+});

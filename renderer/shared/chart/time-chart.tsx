@@ -7,10 +7,12 @@ import type { RaisedLevel, Spell } from '../../../member/base/rule-view.ts';
 import { clock, hourMinute } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { useSize } from '../../ui/use-size.ts';
+import { valueWords } from '../rule-view/view-words.ts';
 import {
   pathOf,
   separateLabels,
   spreadLabels,
+  stackHeights,
   textWidth,
   tickWords,
   timeTicks,
@@ -18,8 +20,7 @@ import {
   type ChartCurve,
   type ValueScale,
 } from './chart-scale.ts';
-import { valueWords } from '../rule-view/view-words.ts';
-import { labelWidth, levelColours, ThresholdLine, type ChartThreshold } from './threshold-line.tsx';
+import { labelGap, labelWidth, levelColours, ThresholdLine, type ChartThreshold } from './threshold-line.tsx';
 
 export interface ChartLine {
   readonly key: string;
@@ -91,17 +92,20 @@ export function TimeChart(props: TimeChartProps): ReactElement {
   const hasPlot = lines.length + dots.length > 0;
   const height = hasPlot ? props.height : top + 6 + lanes.length * laneHeight + axisHeight;
   const hasNames = width > 380 && (lines.some(({ name }) => name !== '') || lanes.some(({ note }) => note));
+  const floor = height - axisHeight - lanes.length * laneHeight - 4;
+
+  const drawn = lines.flatMap(({ curve, bound = [] }) => [...curve, ...bound].flatMap(([, value]) => value ?? []));
+  const marked = [...thresholds, ...dots].map(({ value }) => value);
+  const scale = valueScale([...drawn, ...marked, ...(props.hasZero === true ? [0] : [])], top, floor);
+
   const frame = {
-    left: hasPlot ? 48 : 96,
-    right: width - (hasNames ? 112 : 18),
-    floor: height - axisHeight - lanes.length * laneHeight - 4,
+    left: hasPlot ? leftMargin(scale, thresholds) : 96,
+    right: width - (hasNames ? rightMargin(lines) : 18),
+    floor,
   };
   const x = (ms: number): number =>
     frame.left + ((Math.min(toMs, Math.max(fromMs, ms)) - fromMs) / (toMs - fromMs)) * (frame.right - frame.left);
 
-  const drawn = lines.flatMap(({ curve, bound = [] }) => [...curve, ...bound].flatMap(([, value]) => value ?? []));
-  const marked = [...thresholds, ...dots].map(({ value }) => value);
-  const scale = valueScale([...drawn, ...marked, ...(props.hasZero === true ? [0] : [])], top, frame.floor);
   const { gapMs, times } = timeTicks(fromMs, toMs, frame.right - frame.left);
   const timeWords = props.timeWords ?? (gapMs < 60_000 ? clock : hourMinute);
 
@@ -139,6 +143,30 @@ export function TimeChart(props: TimeChartProps): ReactElement {
   );
 }
 
+/** Room for the ticks and the thresholds' labels. */
+function leftMargin({ ticks }: ValueScale, thresholds: readonly ChartThreshold[]): number {
+  const tickWidths = ticks.map((tick) => textWidth(tickWords(tick, ticks)) + 10);
+  return Math.max(48, ...tickWidths, ...thresholds.map((threshold) => labelWidth(threshold) + labelGap));
+}
+
+/** Room for the labels at the lines' ends. It grows only for a long value. */
+function rightMargin(lines: readonly ChartLine[]): number {
+  const lengths = lines.map((line) => endLabel(line).length);
+  return 112 + 7 * Math.max(0, ...lengths.map((length) => length - 16));
+}
+
+function lastPoint({ curve }: ChartLine): readonly [atMs: number, value: number] | undefined {
+  return curve.findLast((point): point is readonly [number, number] => point[1] !== null);
+}
+
+/** A line's name, and unless it is faint, its last value. Only the name is ever cut. */
+function endLabel(line: ChartLine): string {
+  if (line.tone === undefined) return cut(line.name, 16);
+
+  const value = valueWords(lastPoint(line)?.[1] ?? null);
+  return `${cut(line.name, Math.max(8, 15 - value.length))} ${value}`;
+}
+
 interface Placed {
   readonly frame: ChartFrame;
   readonly x: (ms: number) => number;
@@ -161,9 +189,16 @@ function Plot({
   const strong = lines.filter(({ tone }) => tone !== undefined);
   const faint = lines.filter(({ tone }) => tone === undefined);
   const ends = [...strong, ...faint.slice(0, 2)].flatMap((line) => {
-    const last = line.curve.findLast((point): point is readonly [number, number] => point[1] !== null);
+    const last = lastPoint(line);
     return last === undefined || line.name === '' ? [] : [{ line, last, y: y(last[1]) }];
   });
+
+  const labelHeights = stackHeights(
+    thresholds.map(({ value }) => y(value)),
+    19,
+    floor - 2,
+  );
+  const isCovered = (tick: number): boolean => labelHeights.some((labelY) => Math.abs(labelY - y(tick)) < 15);
 
   return (
     <>
@@ -181,9 +216,11 @@ function Plot({
       {scale.ticks.map((tick) => (
         <g key={tick}>
           <line x1={left} x2={right} y1={y(tick)} y2={y(tick)} stroke="var(--kl-line-1)" />
-          <text x={left - 10} y={y(tick) + 4} textAnchor="end" className="num">
-            {tickWords(tick)}
-          </text>
+          {!isCovered(tick) && (
+            <text x={left - 10} y={y(tick) + 4} textAnchor="end" className="num">
+              {tickWords(tick, scale.ticks)}
+            </text>
+          )}
         </g>
       ))}
       <line x1={left} x2={right} y1={floor} y2={floor} stroke="var(--kl-line-1)" />
@@ -206,23 +243,18 @@ function Plot({
         </g>
       ))}
       {thresholds.map((threshold, index) => {
-        const covered = thresholds.slice(0, index).filter(({ value }) => Math.abs(y(value) - y(threshold.value)) < 18);
-        const labelLeft = covered.reduce((sum, other) => sum + labelWidth(other) + 4, left + 6);
-        return <ThresholdLine key={`${index} ${threshold.level}`} {...{ threshold, scale, left, right, labelLeft }} />;
+        const labelShift = (labelHeights[index] ?? 0) - y(threshold.value);
+        return <ThresholdLine key={`${index} ${threshold.level}`} {...{ threshold, scale, left, right, labelShift }} />;
       })}
       {hasNames &&
-        spreadLabels(ends, Math.min(3, strong.length)).map(
-          ({ line: { key, name, tone }, last: [atMs, value], y: at }) => (
-            <g key={key} fill={toneColour(tone)}>
-              {tone !== undefined && <circle cx={x(atMs)} cy={y(value)} r={3} />}
-              <text x={right + 10} y={at + 4} className={classes('num', tone !== undefined && 'font-medium')}>
-                {tone === undefined
-                  ? cut(name, 16)
-                  : `${cut(name, Math.max(6, 16 - valueWords(value).length))} ${valueWords(value)}`}
-              </text>
-            </g>
-          ),
-        )}
+        spreadLabels(ends, Math.min(3, strong.length), floor).map(({ line, last: [atMs, value], y: labelY }) => (
+          <g key={line.key} fill={toneColour(line.tone)}>
+            {line.tone !== undefined && <circle cx={x(atMs)} cy={y(value)} r={3} />}
+            <text x={right + 10} y={labelY + 4} className={classes('num', line.tone !== undefined && 'font-medium')}>
+              {endLabel(line)}
+            </text>
+          </g>
+        ))}
       <Dots dots={dots} x={x} y={y} right={right} />
     </>
   );

@@ -1,10 +1,12 @@
 /** The InfluxDB that a rule's view reads, with its login. */
 import { useEffect, useMemo, useState } from 'react';
+import type { LabBridge } from '../../../electron/contract/bridge.ts';
+import type { ViewJob } from '../../../member/api/rule-view.ts';
+import { useAnswering } from '../api/use-live.ts';
 import { useTabs } from '../app/cluster-tabs.ts';
-import { useHost } from '../app/lab-context.tsx';
+import { useHost, useIsLost, useLab } from '../app/lab-context.tsx';
 import { addressWithLogin, useClusterInflux } from '../backtest/cluster-influx.ts';
 import { useInfluxChoice } from '../backtest/influx-choice.tsx';
-import type { ViewJob } from '../../../member/api/rule-view.ts';
 
 export type Access = Pick<ViewJob, 'influx' | 'skipVerify'>;
 
@@ -12,21 +14,38 @@ export type Access = Pick<ViewJob, 'influx' | 'skipVerify'>;
 const patienceMs = 1_500;
 
 /** The InfluxDB to read: `fixed`, or else the lab's, the user's choice or the members'. A code says why there is none. */
-export function useAccess(fixed?: Access): Access | 'off' | 'no-influx' | 'unknown' {
+export function useAccess(fixed?: Access): Access | 'off' | 'no-influx' | 'no-member' | 'unknown' {
   const choice = useInfluxChoice();
   const configured = useClusterInflux();
   const labInflux = useHost(({ connection, data, lab }) => (connection === null ? (data.url ?? lab.inbox) : null));
   const isOff = useHost(({ connection }) => connection?.settings.isReplayOff === true);
-  const reported = useReportedInflux(!isOff && fixed === undefined && !choice.influx && configured === '');
+  const hasMember = useAnswering().length > 0;
+  const isCutOff = useIsLost() || !hasMember;
+  const reported = useReportedInflux(!isOff && !isCutOff && fixed === undefined && !choice.influx && configured === '');
+  const ofMembers = useLastKnown(configured || reported || '', isCutOff);
 
-  const address = choice.influx || configured || reported || '';
+  const address = choice.influx || ofMembers;
   const influx = fixed?.influx ?? labInflux ?? (URL.canParse(address) ? addressWithLogin(address, choice) : null);
   const skipVerify = fixed?.skipVerify ?? choice.skipVerify;
   const access = useMemo(() => (influx === null ? null : { influx, skipVerify }), [influx, skipVerify]);
 
   if (isOff) return 'off';
   if (labInflux === null && choice.keeper === undefined) return 'unknown';
-  return access ?? (reported === undefined ? 'unknown' : 'no-influx');
+  if (access !== null) return access;
+  if (isCutOff) return 'no-member';
+  return reported === undefined ? 'unknown' : 'no-influx';
+}
+
+const lastKnown = new WeakMap<LabBridge, string>();
+
+/** While no member can be asked, the address that they have named last stays in use. */
+function useLastKnown(address: string, isCutOff: boolean): string {
+  const { bridge } = useLab();
+  useEffect(() => {
+    if (address !== '') lastKnown.set(bridge, address);
+  }, [bridge, address]);
+
+  return isCutOff && address === '' ? (lastKnown.get(bridge) ?? '') : address;
 }
 
 /** What the members say to a login that may not read their configuration. Undefined until they have been asked. */
@@ -44,7 +63,11 @@ function useReportedInflux(isWanted: boolean): string | null | undefined {
     };
 
     const timer = setTimeout(() => void ask(), patienceMs);
-    return () => clearTimeout(timer);
+    return () => {
+      clearTimeout(timer);
+      // A failure says nothing about the members once they are back.
+      setAddress((before) => before ?? undefined);
+    };
   }, [link, name, isWanted]);
 
   return name === undefined ? null : address;

@@ -124,6 +124,8 @@ export function troubleHeadline(trouble: ViewTrouble): Headline {
       return { title: 'Replays are switched off for this connection.', text: 'Nothing is read from InfluxDB.' };
     case 'no-influx':
       return { title: 'No InfluxDB is known, so there are no values.', text: '' };
+    case 'no-member':
+      return { title: 'No member responds, so it is unknown which InfluxDB has the values.', text: '' };
     case 'hidden':
       return {
         title: 'Your login may not read scripts, so only levels are shown.',
@@ -180,7 +182,7 @@ export function TroubleRemedy({
   if (trouble.kind === 'failed' && isLab && isErrorOf('needs-influx', trouble.message))
     return <StartInflux why="This query needs InfluxDB." />;
   if (cause === 'login' && !isLab) return <InfluxLogin onDone={() => allow(null)} />;
-  if (!['no-influx', 'unreachable', 'refused', 'unread', 'off'].includes(cause)) return null;
+  if (!['no-influx', 'no-member', 'unreachable', 'refused', 'unread', 'off'].includes(cause)) return null;
 
   return (
     <div className="flex shrink-0 flex-wrap items-center gap-2 empty:hidden">

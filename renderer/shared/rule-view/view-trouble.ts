@@ -5,7 +5,9 @@ import type { useAccess } from './use-access.ts';
 export type ViewFailure = Extract<ViewAnswer, { kind: 'failed' }>;
 
 /** A failure, a question for consent, or the reason why nothing was asked. */
-export type ViewTrouble = Exclude<ViewAnswer, { kind: 'seen' }> | { readonly kind: 'off' | 'no-influx' | 'hidden' };
+export type ViewTrouble =
+  | Exclude<ViewAnswer, { kind: 'seen' }>
+  | { readonly kind: 'off' | 'no-influx' | 'no-member' | 'hidden' };
 
 /** `last` is the latest answer, and `halt` the failure after which nothing is read. Null if all is well. */
 export function findTrouble(

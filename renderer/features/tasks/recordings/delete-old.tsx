@@ -1,6 +1,6 @@
 /** Offers to delete old recordings once the total size of all recordings gets large. */
 import { Trash2 } from 'lucide-react';
-import { useState, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import { deleteRecording } from '../../../../member/api/routes/recordings.ts';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
@@ -19,12 +19,23 @@ const weekMs = 7 * 86_400_000;
 
 const totalSize = (recordings: readonly Recorded[]): number => recordings.reduce((sum, { size }) => sum + size, 0);
 
-export function DeleteOld({ recordings }: { readonly recordings: readonly Recorded[] }): ReactElement | null {
+/** Recordings that the user must confirm the deletion of. */
+export interface Deletion {
+  readonly recordings: readonly Recorded[];
+  /** True if they were picked for their age. */
+  readonly areOld: boolean;
+}
+
+interface DeleteOldProps {
+  readonly recordings: readonly Recorded[];
+  readonly onAsk: (deletion: Deletion) => void;
+}
+
+export function DeleteOld({ recordings, onAsk }: DeleteOldProps): ReactElement | null {
   const now = useNow(1000);
   const canChange = useCanChange();
   const { isNarrow } = useFrame();
   const members = useHost((host) => host.members);
-  const [offered, setOffered] = useState<readonly Recorded[] | null>(null);
   const size = totalSize(recordings);
 
   const old = recordings.filter(
@@ -34,7 +45,7 @@ export function DeleteOld({ recordings }: { readonly recordings: readonly Record
       members.some(({ name, process }) => name === member && process === 'running'),
   );
 
-  if (!canChange || size < muchSpace || (old.length === 0 && offered === null)) return null;
+  if (!canChange || size < muchSpace || old.length === 0) return null;
 
   return (
     <div className="border-t border-line-1 px-3 py-2 text-xs text-ink-2">
@@ -43,21 +54,19 @@ export function DeleteOld({ recordings }: { readonly recordings: readonly Record
         look="ghost"
         {...(isNarrow ? {} : { icon: Trash2 })}
         className={classes('mt-1 px-2!', isNarrow && 'text-xs')}
-        onClick={() => setOffered(old)}
+        onClick={() => onAsk({ recordings: old, areOld: true })}
       >
         Delete old recordings
       </Button>
-      {offered !== null && <DeleteDialog recordings={offered} onClose={() => setOffered(null)} />}
     </div>
   );
 }
 
-interface DeleteDialogProps {
-  readonly recordings: readonly Recorded[];
+interface DeleteDialogProps extends Deletion {
   readonly onClose: () => void;
 }
 
-export function DeleteDialog({ recordings, onClose }: DeleteDialogProps): ReactElement {
+export function DeleteDialog({ recordings, areOld, onClose }: DeleteDialogProps): ReactElement {
   const now = useNow(1000);
   const remove = useRemoveAll();
   const what = counted(recordings.length, 'recording');
@@ -87,8 +96,8 @@ export function DeleteDialog({ recordings, onClose }: DeleteDialogProps): ReactE
     >
       <div className="min-h-0 overflow-y-auto px-[22px] pb-4">
         <p className="mb-3 text-ink-2">
-          Everything below is over a week old. Deleting it frees {bytes(totalSize(recordings))} and can&apos;t be
-          undone.
+          {areOld && 'Everything below is over a week old. '}Deleting it frees {bytes(totalSize(recordings))} and
+          can&apos;t be undone.
         </p>
         <ul className="grid gap-1.5 rounded-sm bg-sunken p-3 text-xs shadow-line">
           {recordings.map((recorded) => (

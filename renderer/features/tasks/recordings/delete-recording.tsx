@@ -1,6 +1,6 @@
 /** The button that deletes one recording. */
 import { Trash2 } from 'lucide-react';
-import { useState, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
 import { createRecording, deleteRecording, getRecordedData } from '../../../../member/api/routes/recordings.ts';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
@@ -8,18 +8,24 @@ import { useHost } from '../../../shared/app/lab-context.tsx';
 import { apiUrl, kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { Button } from '../../../ui/button.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
-import { DeleteDialog } from './delete-old.tsx';
+import type { Deletion } from './delete-old.tsx';
 import { titleOf, type Recorded } from './recorded.ts';
 
 /** A deleted stream recording can be restored for ten seconds, if it has at most this many points. */
 const restorable = 50_000;
 
 /** Deletes a recording and offers Undo. If the deletion can't be undone, asks for confirmation first. */
-export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): ReactElement {
+export function DeleteRecording({
+  recorded,
+  onAsk,
+}: {
+  readonly recorded: Recorded;
+  readonly onAsk: (deletion: Deletion) => void;
+}): ReactElement {
   const { member, id, type, status } = recorded;
   const api = useMemberApi();
   const target = useHost((host) => host.members.find(({ name }) => name === member));
-  const [isAsking, setAsking] = useState(false);
+  const ask = (): void => onAsk({ recordings: [recorded], areOld: false });
   const title = titleOf(id);
 
   const restore = async (writes: unknown): Promise<void> => {
@@ -30,10 +36,10 @@ export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): 
   };
 
   const remove = async (): Promise<void> => {
-    if (type !== 'stream' || status !== 'finished') return setAsking(true);
+    if (type !== 'stream' || status !== 'finished') return ask();
 
     const data = await api.read(member, getRecordedData(id, restorable));
-    if (!data.ok || data.value.points > restorable) return setAsking(true);
+    if (!data.ok || data.value.points > restorable) return ask();
 
     const command = kapacitorCommand(target, 'delete', 'recordings', id);
     const removed = await api.change(member, { ...deleteRecording(id), command });
@@ -45,17 +51,14 @@ export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): 
   };
 
   return (
-    <>
-      <Button
-        needs="change"
-        look="ghost"
-        bare
-        icon={Trash2}
-        className="ml-auto"
-        aria-label={`Delete ${title}`}
-        onClick={remove}
-      />
-      {isAsking && <DeleteDialog recordings={[recorded]} onClose={() => setAsking(false)} />}
-    </>
+    <Button
+      needs="change"
+      look="ghost"
+      bare
+      icon={Trash2}
+      className="ml-auto"
+      aria-label={`Delete ${title}`}
+      onClick={remove}
+    />
   );
 }

@@ -14,16 +14,17 @@ import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Spoken } from '../../../ui/spoken.tsx';
 import { useNow } from '../../../ui/use-now.ts';
-import { DeleteOld } from './delete-old.tsx';
+import { DeleteOld, type Deletion } from './delete-old.tsx';
 import { kindText, titleOf, useRecordedFacts, type Recorded, type RecordedFacts } from './recorded.ts';
 
 interface RecordingListProps {
   readonly recordings: readonly Recorded[];
   readonly chosen: Recorded;
   readonly onChoose: (recorded: Recorded) => void;
+  readonly onAskToDelete: (deletion: Deletion) => void;
 }
 
-export function RecordingList({ recordings, chosen, onChoose }: RecordingListProps): ReactElement {
+export function RecordingList({ recordings, chosen, onChoose, onAskToDelete }: RecordingListProps): ReactElement {
   const { isNarrow } = useFrame();
   // Passing 0 as the current time makes `dayName` return the full date for every recording.
   const days = recordings.map(({ at }) => dayName(at, 0));
@@ -56,7 +57,7 @@ export function RecordingList({ recordings, chosen, onChoose }: RecordingListPro
           </div>
         ))}
       </div>
-      <DeleteOld recordings={recordings} />
+      <DeleteOld recordings={recordings} onAsk={onAskToDelete} />
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import { EditorView } from '@codemirror/view';
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
+import { readAgain } from '../../../shared/api/read-again.ts';
 import { renderLab, type RenderedLab } from '../../../testing/render-lab.tsx';
 import { useDataChoice } from '../view/data-choice.ts';
 
@@ -66,7 +67,8 @@ test('says that only a part of a long recording is replayed, and asks before del
   expect(screen.getByText(/^Only the first 100.000 points/)).toBeTruthy();
   await lab.user.click(screen.getByRole('button', { name: 'Delete Failover for the talk' }));
   await lab.pass(100);
-  expect(screen.getByRole('dialog', { name: 'Delete 1 recording?' })).toBeTruthy();
+  expect(screen.getByRole('dialog', { name: 'Delete 1 recording?' }).textContent).not.toContain('a week old');
+  expect(screen.getAllByRole('dialog', { hidden: true })).toHaveLength(1);
   expect(lab.host.cluster.state.commands.map(({ line }) => line).join()).not.toContain('delete recordings');
 });
 
@@ -89,4 +91,36 @@ test('the Record dialog says what is missing, and its empty fields look empty', 
   act(() => query.focus());
   // Tab must leave the editor. `fireEvent` would return false if the editor had captured the key to indent the line.
   expect(fireEvent.keyDown(query, { key: 'Tab', keyCode: 9 })).toBe(true);
+});
+
+test('the form for a recording takes the place of the list, which comes back', async () => {
+  const lab = await recordings();
+  const titles = () =>
+    screen.getAllByRole('dialog', { hidden: true }).map((box) => box.querySelector('h2').textContent);
+
+  await lab.user.click(screen.getByText('Record the stream'));
+  await lab.pass(100);
+  expect(titles()).toEqual(['Record data']);
+
+  await lab.user.click(screen.getByText('Cancel'));
+  await lab.pass(100);
+  expect(titles()).toEqual(['Recordings']);
+
+  await lab.user.click(screen.getByText('Close'));
+  await lab.pass(100);
+  expect(document.activeElement).toBe(screen.getByLabelText(/^Data: /));
+});
+
+test('without recordings, it offers only the ways to make one', async () => {
+  const lab = await recordings();
+  lab.host.options.api['GET /recordings'] = () => ({ recordings: [] });
+  act(() => readAgain());
+  await lab.pass(1_000);
+
+  const buttons = within(screen.getByRole('dialog')).getAllByRole('button');
+  expect(buttons.map(({ textContent }) => textContent).filter(Boolean)).toEqual([
+    'Use the last 5 minutes',
+    'Record the stream',
+    'Record a query',
+  ]);
 });

@@ -18,6 +18,7 @@ import { Segmented } from '../../../ui/segmented.tsx';
 import { showNote } from '../../../ui/toasts.tsx';
 import { useDataChoice } from '../view/data-choice.ts';
 import { cutNotice, mostPoints } from '../view/try-data.ts';
+import { DeleteDialog, type Deletion } from './delete-old.tsx';
 import { DeleteRecording } from './delete-recording.tsx';
 import { RecordDialog, type RecordKind } from './record-dialog.tsx';
 import { titleOf, useRecorded, useRecordedFacts, type Recorded } from './recorded.ts';
@@ -38,6 +39,7 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
   const used = useDataChoice(({ recording }) => recording);
   const [chosen, setChosen] = useState<string | null>(used && keyOf(used));
   const [kind, setKind] = useState<RecordKind | null>(null);
+  const [deleting, setDeleting] = useState<Deletion | null>(null);
   const shown = recordings?.find((recorded) => keyOf(recorded) === chosen) ?? recordings?.[0];
   const recordLastMinutes = useLastMinutesAsRecording((member, id) => setChosen(keyOf({ member, id })));
 
@@ -47,39 +49,64 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
     onClose();
   };
 
+  // Each of the other dialogs takes this one's place.
+  if (deleting !== null) return <DeleteDialog {...deleting} onClose={() => setDeleting(null)} />;
+  if (kind !== null)
+    return (
+      <RecordDialog
+        kind={kind}
+        onKind={setKind}
+        onClose={() => setKind(null)}
+        onRecord={(member, id) => setChosen(keyOf({ member, id }))}
+      />
+    );
+
   const recordButtons = canChange && (
-    <span className="flex flex-wrap gap-2">
+    <>
       <Button needs="change" icon={CircleDot} onClick={() => setKind('stream')}>
         Record the stream
       </Button>
       <Button needs="change" icon={Database} onClick={() => setKind('query')}>
         Record a query
       </Button>
-    </span>
+    </>
   );
 
+  const isEmpty = recordings?.length === 0;
+  const foot = {
+    lead: <span className="flex flex-wrap gap-2">{recordButtons}</span>,
+    cancelName: 'Close',
+    confirm: { children: 'Use this recording', isOff: shown?.status !== 'finished', onClick: use },
+  };
+
   return (
-    <Dialog
-      label="Recordings"
-      isOpen
-      onClose={onClose}
-      width={680}
-      lead={recordButtons}
-      cancelName="Close"
-      confirm={{ children: 'Use this recording', isOff: shown?.status !== 'finished', onClick: use }}
-    >
-      <div className="flex h-[320px] min-h-0 border-t border-line-1">
+    <Dialog label="Recordings" isOpen onClose={onClose} width={680} {...(!isEmpty && foot)}>
+      <div className="h-[320px] min-h-0 border-t border-line-1">
         {recordings !== null && shown !== undefined && (
-          <>
-            <RecordingList recordings={recordings} chosen={shown} onChoose={(recorded) => setChosen(keyOf(recorded))} />
-            <RecordingDetails key={keyOf(shown)} recorded={shown} task={task} />
-          </>
+          <div className="flex h-full">
+            <RecordingList
+              recordings={recordings}
+              chosen={shown}
+              onChoose={(recorded) => setChosen(keyOf(recorded))}
+              onAskToDelete={setDeleting}
+            />
+            <RecordingDetails key={keyOf(shown)} recorded={shown} task={task} onAskToDelete={setDeleting} />
+          </div>
         )}
-        {recordings !== null && shown === undefined && (
+        {isEmpty && (
           <EmptyPanel
             icon={Film}
             title="No recordings yet"
-            action={isLab && canChange && <Button onClick={recordLastMinutes}>Use the last 5 minutes</Button>}
+            action={
+              <span className="flex flex-wrap justify-center gap-2">
+                {isLab && canChange && (
+                  <Button look="primary" onClick={recordLastMinutes}>
+                    Use the last 5 minutes
+                  </Button>
+                )}
+                {recordButtons}
+              </span>
+            }
           >
             Record a minute of data, then test your script against it as often as you like.
           </EmptyPanel>
@@ -94,14 +121,6 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
           />
         )}
       </div>
-      {kind !== null && (
-        <RecordDialog
-          kind={kind}
-          onKind={setKind}
-          onClose={() => setKind(null)}
-          onRecord={(member, id) => setChosen(keyOf({ member, id }))}
-        />
-      )}
     </Dialog>
   );
 }
@@ -109,9 +128,11 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
 function RecordingDetails({
   recorded,
   task,
+  onAskToDelete,
 }: {
   readonly recorded: Recorded;
   readonly task: ListedTask | undefined;
+  readonly onAskToDelete: (deletion: Deletion) => void;
 }): ReactElement {
   const { member, id, type, status, error } = recorded;
   const facts = useRecordedFacts(recorded);
@@ -126,7 +147,7 @@ function RecordingDetails({
     >
       <div className="flex w-full items-center gap-2">
         <h3 className="truncate text-md font-semibold">{titleOf(id)}</h3>
-        {canChange && <DeleteRecording recorded={recorded} />}
+        {canChange && <DeleteRecording recorded={recorded} onAsk={onAskToDelete} />}
       </div>
       <p className="wrap-anywhere text-ink-2">
         {status === 'running'

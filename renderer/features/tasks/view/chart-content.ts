@@ -1,19 +1,22 @@
 /** Works out what the chart of a rule's view draws. This module has no side effects. */
+import { levelRank } from '../../../../member/alerts/model/level.ts';
 import type { RuleView, Spell, ViewGroup } from '../../../../member/base/rule-view.ts';
 import type { ChartThreshold } from '../../../shared/chart/threshold-line.tsx';
 import type { ChartLane, ChartLine } from '../../../shared/chart/time-chart.tsx';
 import { chartThresholds, lineOf, stateLane, versionLanes } from '../../../shared/rule-view/chart-parts.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
+import { counted } from '../../../state/selectors/words.ts';
+
+export type GroupSpells = Pick<ViewGroup, 'name' | 'spells'>;
 
 interface ChartInput {
   readonly view: RuleView;
   readonly rows: readonly Claim[];
-  /** The group whose line is highlighted. */
+  /** The group whose line is highlighted, and whose levels are drawn below the plot. */
   readonly chosen: Claim | undefined;
-  /** The group whose levels are drawn below the plot. */
-  readonly laneRow: Claim | undefined;
-  /** Its levels as the members have recorded them. Null without a record. */
+  /** Its levels as the members have recorded them, and those of the other groups. Each is null without a record. */
   readonly recorded: readonly Spell[] | null;
+  readonly recordedOthers: readonly GroupSpells[] | null;
   readonly isLive: boolean;
   readonly isEdited: boolean;
   /** False while the rule runs with a stand-in for its threshold. */
@@ -28,6 +31,7 @@ interface ChartContent {
 }
 
 const mostStates = 8;
+const mostBars = 1_000;
 const shortestMs = 60_000;
 
 /** A number is drawn as a line for each group, and a state as a lane for each. */
@@ -58,11 +62,29 @@ function valueLines(groups: readonly ViewGroup[], { rows, chosen, hasLevels, isE
   });
 }
 
-function levelLanes({ view, laneRow, recorded, isEdited }: ChartInput): readonly ChartLane[] {
-  if (laneRow === undefined) return [];
+function levelLanes(input: ChartInput): readonly ChartLane[] {
+  const { view, chosen, recorded, isEdited } = input;
+  if (chosen === undefined) return [];
 
-  const group = view.groups.find(({ key }) => key === laneRow.key);
-  if (isEdited && group !== undefined && laneRow.cause === undefined) return versionLanes(group);
-  if (recorded === null) return [{ label: 'Replay', spells: group?.spells ?? [], note: laneRow.name }];
-  return [{ label: 'Raised', spells: recorded, isRecord: true, note: laneRow.name }];
+  const group = view.groups.find(({ key }) => key === chosen.key);
+  if (isEdited && group !== undefined && chosen.cause === undefined) return versionLanes(group);
+
+  const lane =
+    recorded === null
+      ? { label: 'Replay', spells: group?.spells ?? [], note: chosen.name }
+      : { label: 'Raised', spells: recorded, isRecord: true, note: chosen.name };
+  return [lane, ...othersLane(input)];
+}
+
+/** One lane with the incidents of all other groups, if they have had any. */
+function othersLane({ view, chosen, recordedOthers }: ChartInput): readonly ChartLane[] {
+  const others = recordedOthers ?? view.groups.filter(({ key }) => key !== chosen?.key);
+  const raised = others.filter(({ spells }) => spells.length > 0);
+  const [first] = raised;
+  if (first === undefined) return [];
+
+  // The worst level is drawn last, and so on top.
+  const spells = raised.flatMap((group) => group.spells).sort((a, b) => levelRank(a.level) - levelRank(b.level));
+  const note = raised.length === 1 ? first.name : counted(raised.length, 'group');
+  return [{ label: 'Others', spells: spells.slice(-mostBars), isRecord: recordedOthers !== null, note }];
 }

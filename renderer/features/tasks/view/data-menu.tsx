@@ -1,6 +1,6 @@
 /** Chooses the data that a rule's view replays. */
 import { ChevronDown } from 'lucide-react';
-import type { ReactElement } from 'react';
+import type { ReactElement, Ref } from 'react';
 import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
 import { fileName, idOfFile, useProject } from '../../../shared/project/use-project.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -13,7 +13,9 @@ import { titleOf } from '../recordings/recorded.ts';
 export function DataMenu({
   pane: { choice, subject },
   onRecordings,
+  ref,
 }: {
+  readonly ref: Ref<HTMLButtonElement>;
   readonly pane: ViewPaneState;
   readonly onRecordings: () => void;
 }): ReactElement {
@@ -59,7 +61,7 @@ export function DataMenu({
       width={240}
       groups={[recent, samples, [backtest]]}
       trigger={
-        <Button aria-label={`Data: ${names[kind]}`} className="max-w-44 shrink-0">
+        <Button ref={ref} aria-label={`Data: ${names[kind]}`} className="max-w-44 shrink-0">
           <span className="truncate">{names[kind]}</span>
           <Icon of={ChevronDown} size={13} className="shrink-0" />
         </Button>

@@ -14,10 +14,17 @@ const mostRows = 100;
 const inks = { CRITICAL: 'text-critical', WARNING: 'text-warning', INFO: 'text-info' } as const;
 
 /** The same columns for the heads, which stand beside the tabs. */
-export const figureCell = 'num w-[72px] shrink-0 truncate text-right';
+export const figureCell = 'num w-(--figure-width) shrink-0 truncate text-right';
 export const nameCell = 'flex w-[clamp(120px,30%,260px)] shrink-0 items-center gap-2 @max-[620px]:flex-1';
 export const rowLook =
   'flex min-h-[31px] w-full items-center gap-x-2 border-t border-line-1 px-6 text-start @max-[620px]:flex-wrap @max-[620px]:px-4 @max-[620px]:py-1';
+
+/** The width in pixels that `figureCell` needs to show every number of these rows whole. */
+export function figureWidth(rows: readonly Claim[]): number {
+  const numbers = rows.slice(0, mostRows).flatMap(({ value, group }) => [value, group?.extreme ?? null]);
+  const lengths = numbers.filter((value) => typeof value === 'number').map((value) => valueWords(value).length);
+  return Math.max(72, ...lengths.map((length) => 9 * length));
+}
 
 interface GroupsTableProps {
   readonly rows: readonly Claim[];

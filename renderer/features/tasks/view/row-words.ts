@@ -52,8 +52,27 @@ function sinceWords({ level, sinceMs }: Claim): Omit<RowWords, 'text'> | undefin
   return level && { strong: `${capital(levelWords[level])} since ${hourMinute(sinceMs)}`, level };
 }
 
+/** For a deadman, as in `silent for 48 s`. Null if the group sends, or the rule is no deadman. */
+export function silenceWords({ deadman }: ViewGroup, { toMs }: RuleView): string | null {
+  const sinceMs = deadman?.silentSinceMs ?? null;
+  return sinceMs === null ? null : `silent for ${spanWords(toMs - sinceMs)}`;
+}
+
+/** Whether the rule only asks if points come at all. A distance from its threshold of 0 then says nothing. */
+export function isPlainDeadman({ deadman, standing }: ViewGroup): boolean {
+  return deadman !== undefined && 'value' in standing && standing.value === 0;
+}
+
+/** As in `3 points in the last interval`. */
+export function countWords({ value }: ViewGroup): string {
+  return `${valueWords(value)} ${value === 1 ? 'point' : 'points'} in the last interval`;
+}
+
 /** As in `heat 6 above warn`. The field is named unless it is the charted one. */
-function distanceWords({ field }: ViewGroup, standing: Extract<Standing, { distance: number }>): string {
+function distanceWords(group: ViewGroup, standing: Extract<Standing, { distance: number }>): string {
+  if (isPlainDeadman(group)) return countWords(group);
+
+  const { field } = group;
   const isBeyond = standing.kind === 'beyond' || standing.kind === 'holding';
   const where = `${sideOf(standing.isAbove === isBeyond)} ${thresholdWords[standing.level]}`;
   const distance = `${valueWords(standing.distance)} ${where}`;
@@ -71,6 +90,9 @@ function raisedWords(claim: Claim, group: ViewGroup, view: RuleView): RowWords {
   if (standing.kind !== 'beyond' || standing.level !== claim.level)
     return { ...since, text: `, now ${distance}${held}` };
 
+  const silence = silenceWords(group, view);
+  if (silence !== null) return { strong: capital(silence), level: standing.level, text: '' };
+
   const lasted = spanWords(Math.max(0, view.toMs - claim.sinceMs));
   return { strong: distance, level: standing.level, text: `, for ${lasted}` };
 }
@@ -87,7 +109,8 @@ function calmWords(group: ViewGroup, view: RuleView): RowWords {
   }
 
   const beyond = `${sideOf(standing.isAbove)} ${thresholdWords[standing.level]}`;
-  const distance = distanceWords(group, standing);
+  const silence = silenceWords(group, view);
+  const distance = silence === null ? distanceWords(group, standing) : capital(silence);
   switch (standing.kind) {
     case 'beyond':
       if (standing.heldBy !== null) return { text: `${distance}, held back by ${standing.heldBy}` };

@@ -104,10 +104,11 @@ export function useViewPane(subject: ViewSubject): ViewPaneState {
   };
 }
 
-/** The groups that get a curve whatever their rank: the chosen one, and those with the worst open alerts. */
+/** The groups that get a curve whatever their rank: the chosen one, those with the worst open alerts, and the last to fire. */
 function groupsToDraw(chosen: GroupChoice | null, record: RuleRecord | null): AlertName[] {
   const worstFirst = (record?.open ?? []).toSorted((a, b) => levelRank(b.level) - levelRank(a.level));
-  const alerts = worstFirst.slice(0, mostDrawnAlerts);
+  const lastFired = record?.changes.find(({ level }) => level !== 'OK');
+  const alerts = [...worstFirst.slice(0, mostDrawnAlerts), ...(lastFired ? [lastFired] : [])];
   return (chosen ? [chosen, ...alerts] : alerts).map(({ id, tags }) => ({ id, tags }));
 }
 

@@ -1,18 +1,15 @@
 /** The chart in a rule's view, with its caption. */
 import { ChevronDown } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { getHistory } from '../../../../member/api/routes/alerts.ts';
-import type { RuleView, Spell, Threshold } from '../../../../member/base/rule-view.ts';
-import { useAnswering, useLive } from '../../../shared/api/use-live.ts';
-import { useLacks } from '../../../shared/app/lab-context.tsx';
+import type { RuleView, Threshold } from '../../../../member/base/rule-view.ts';
 import type { ChartThreshold } from '../../../shared/chart/threshold-line.tsx';
 import { TimeChart } from '../../../shared/chart/time-chart.tsx';
-import { recordedChanges, recordedSpells } from '../../../shared/rule-view/chart-parts.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
 import { chartContent } from './chart-content.ts';
+import { useOtherIncidents, useRecordedSpells } from './use-recorded-spells.ts';
 import type { ViewPaneState } from './use-view-pane.ts';
 
 /** Returns what changes a threshold in the script, if anything does. */
@@ -31,17 +28,15 @@ export function ViewChart({ pane, view: ofAllGroups, rows, chosen, height, edito
   const view = pane.alone ?? ofAllGroups;
   const isLive = pane.choice.kind === 'recent';
 
-  // Unless the user has chosen a group, the lane is about the one that fires.
-  const firing = rows.find(({ level }) => level !== undefined);
-  const laneRow = pane.chosen !== null || pane.isEdited ? chosen : (firing ?? chosen);
-  const recorded = useRecordedSpells(pane, laneRow, view.fromMs);
+  const recorded = useRecordedSpells(pane, chosen, view.fromMs);
+  const recordedOthers = useOtherIncidents(pane, chosen, view.fromMs);
 
   const { fromMs, lines, thresholds, lanes } = chartContent({
     view,
     rows,
     chosen,
-    laneRow,
     recorded,
+    recordedOthers,
     isLive,
     isEdited: pane.isEdited,
     hasLevels: pane.subject.unfinished === undefined,
@@ -108,34 +103,4 @@ function Caption({ view: { captions, chart }, onChoose }: CaptionProps): ReactEl
       }
     />
   );
-}
-
-/** A group's levels as the members have recorded them. An original knows only what is open. Null without a record. */
-function useRecordedSpells(
-  { record, subject, choice }: ViewPaneState,
-  row: Claim | undefined,
-  fromMs: number,
-): readonly Spell[] | null {
-  const [member = null] = useAnswering();
-  const areOriginals = useLacks('alerts');
-  const request = getHistory({
-    task: subject.draft.task,
-    id: row?.id ?? '',
-    since: `${Math.ceil(choice.lengthMs / 60_000)}m`,
-  });
-  const { value } = useLive(record === null || row === undefined || areOriginals ? null : member, request, {
-    everyMs: 5_000,
-  });
-  if (record === null || row === undefined || (value === null && row.alert === undefined)) return null;
-
-  const spells = recordedSpells(
-    recordedChanges(value?.entries ?? [], row.id, subject.row?.model.type === 'batch'),
-    row.alert && { level: row.alert.level, sinceMs: row.sinceMs },
-  );
-
-  // A rule without recoveries leaves its last change open.
-  const ended = spells.map((spell) =>
-    spell.toMs === null && row.alert === undefined ? { ...spell, toMs: spell.fromMs } : spell,
-  );
-  return ended.filter(({ toMs }) => (toMs ?? Infinity) >= fromMs);
 }

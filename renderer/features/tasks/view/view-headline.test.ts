@@ -194,3 +194,29 @@ test('a division by zero has no distance', () => {
   const { rows } = page(from + alert('"v" / ("w" - 1.0) > 500.0'), { open: null });
   expect(rows.join()).not.toMatch(/Infinity|NaN/);
 });
+
+const deadman = `${from}\n|deadman(0.0, 30s).id('{{ index .Tags "host" }}').stateChangesOnly().topic('t')`;
+const aFallsSilent = (minutes) => ['cpu,host=b v=1', ...(minutes <= 15 ? ['cpu,host=a v=1'] : [])];
+
+test('a deadman says for how long a host has been silent', () => {
+  const { headline, rows } = page(deadman, { at: aFallsSilent, open: [firing('a', { sinceMs: minute(16) })] });
+
+  expect(headline).toBe('a has been silent for 5 min.');
+  expect(rows).toEqual(['a: Silent for 5 min', 'b: 3 points in the last interval']);
+});
+
+test('a deadman names no threshold of 0, with or without a record', () => {
+  expect(page(deadman, { at: aFallsSilent, open: null }).headline).toBe(
+    'a would be critical, because it has been silent for 5 min.',
+  );
+  expect(page(deadman).headline).toMatch(/^a sends the least, with 3 points in the last interval\./);
+});
+
+test('the steps that a deadman adds are in its line', () => {
+  expect(see(deadman).steps.map(({ title, line }) => `${title} ${line}`)).toEqual([
+    'from 1',
+    'deadman’s stats 2',
+    'deadman’s derivative 2',
+    'alert 2',
+  ]);
+});

@@ -1,5 +1,5 @@
 /** Puts the claims about a rule's groups into one headline. This module has no side effects. */
-import { traceFinder, type RuleView, type ViewGroup } from '../../../../member/base/rule-view.ts';
+import type { RuleView, ViewGroup } from '../../../../member/base/rule-view.ts';
 import { differenceWords } from '../../../shared/rule-view/cause-words.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { effectHeadline } from '../../../shared/rule-view/effect-words.ts';
@@ -14,7 +14,8 @@ import {
   type Headline,
 } from '../../../shared/rule-view/view-words.ts';
 import { counted, figure, hourMinute, listed } from '../../../state/selectors/words.ts';
-import { holdWords, sideOf } from './row-words.ts';
+import { countWords, holdWords, isPlainDeadman, sideOf, silenceWords } from './row-words.ts';
+import { lastRecordedFiring } from './selected-row.ts';
 
 interface Situation {
   readonly view: RuleView;
@@ -38,7 +39,7 @@ export function viewHeadline(situation: Situation): Headline {
 
   if (edit !== undefined) return failure ?? effectHeadline(view, claims, isLive, edit.isRedirected);
   if (failure === null) return levelsHeadline(situation, firing);
-  return isFiring ? { title: firingWords(firing, true), text: `${failure.title} ${failure.text}` } : failure;
+  return isFiring ? { title: firingWords(firing, view, true), text: `${failure.title} ${failure.text}` } : failure;
 }
 
 /** Why the replay has no values, if so. If the members have had points, it must not deny them. */
@@ -69,9 +70,10 @@ function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headlin
   const rest = differing.some(({ level }) => level === undefined) ? '' : restWords(others, view);
 
   if (firing.length > 0) {
-    const isNext = typeof next?.value === 'number' && next.standing.kind !== 'unknown' && next.field === null;
+    const isComparable = typeof next?.value === 'number' && next.standing.kind !== 'unknown' && next.field === null;
+    const isNext = isComparable && !isPlainDeadman(next);
     const nextWords = isNext ? ` ${next.name} is next, at ${valueWords(next.value)}.` : '';
-    const title = firingWords(firing, record !== null) + nextWords;
+    const title = firingWords(firing, view, record !== null) + nextWords;
     return { title, text: `${difference} ${sharingWords(firing)} ${isNext ? rest : ''}` };
   }
 
@@ -91,21 +93,29 @@ function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headlin
   return { title: nearestWords(next, view), text: `${rest} ${earlier}` };
 }
 
-function firingWords([first, ...others]: readonly Claim[], hasRecord: boolean): string {
+function firingWords([first, ...others]: readonly Claim[], view: RuleView, hasRecord: boolean): string {
   const { length } = others;
   const more = length === 0 ? '' : ` ${counted(length, 'other')} ${length === 1 ? 'fires' : 'fire'} too.`;
-  return first === undefined ? '' : firstFiringWords(first, hasRecord) + more;
+  return first === undefined ? '' : firstFiringWords(first, view, hasRecord) + more;
 }
 
-function firstFiringWords({ name, group, value, level = 'INFO', sinceMs, verdict }: Claim, hasRecord: boolean): string {
+function firstFiringWords(claim: Claim, view: RuleView, hasRecord: boolean): string {
+  const { name, group, value, level = 'INFO', sinceMs, verdict } = claim;
+  const silence = group === undefined ? null : silenceWords(group, view);
+
   if (!hasRecord) {
     const would = `${name} would be ${levelWords[level]}`;
+    if (silence !== null) return `${would}, because it has been ${silence}.`;
+
     const withField = group?.field ? `with ${group.field} ` : '';
     return typeof value === 'number' ? `${would}, ${withField}at ${valueWords(value)}.` : `${would}.`;
   }
 
   const since = `${name} is ${levelWords[level]} since ${hourMinute(sinceMs)}`;
   if (group === undefined || verdict === 'differs') return `${since}.`;
+
+  if (silence !== null) return `${name} has been ${silence}.`;
+  if (isPlainDeadman(group)) return `${since}.`;
 
   const { standing, field, reset } = group;
   if (standing.kind === 'beyond' && standing.level === level)
@@ -125,10 +135,11 @@ function sharingWords(firing: readonly Claim[]): string {
 }
 
 /** Describes the group that is nearest to firing. */
-function nearestWords(
-  { name, value, standing, field, series }: ViewGroup,
-  { lacksLeadIn, captions, chart }: RuleView,
-): string {
+function nearestWords(group: ViewGroup, view: RuleView): string {
+  const { name, value, standing, field, series } = group;
+  const { lacksLeadIn, captions, chart } = view;
+  if (isPlainDeadman(group) && standing.kind === 'near') return `${name} sends the least, with ${countWords(group)}.`;
+
   const at = valueWords(value);
   const caption = field ?? captions[chart];
   if (standing.kind === 'unknown') return `${name} is at ${at}.`;
@@ -136,7 +147,8 @@ function nearestWords(
     return standing.isMet ? `${name} meets ${caption}, but has no alert.` : `No group meets ${caption}.`;
 
   const threshold = thresholdText(standing.value, field);
-  const beyond = `${sideOf(standing.isAbove)} ${threshold}`;
+  const side = `${sideOf(standing.isAbove)} ${threshold}`;
+  const beyond = isPlainDeadman(group) ? 'silent' : side;
   switch (standing.kind) {
     case 'beyond':
       if (standing.heldBy !== null) return `${name} is ${beyond}, but ${standing.heldBy} holds it back.`;
@@ -167,15 +179,9 @@ function restWords(others: readonly ViewGroup[], { groupTags, groups, groupCount
 }
 
 /** When the members last raised an alert in the range. Empty if they have not. */
-function recordedEarlier({ running, fromMs }: RuleView, { changes }: RuleRecord): string {
-  const find = traceFinder(running.traces);
-
-  for (const change of changes) {
-    const [trace] = change.level !== 'OK' && change.atMs >= fromMs ? find(change) : [];
-    if (trace !== undefined) return `It last fired for ${trace.name} at ${hourMinute(change.atMs)}.`;
-  }
-
-  return '';
+function recordedEarlier(view: RuleView, record: RuleRecord): string {
+  const last = lastRecordedFiring(view, record);
+  return last === undefined ? '' : `It last fired for ${last.group.name} at ${hourMinute(last.atMs)}.`;
 }
 
 /** When the replay last raised an alert. Empty if it has not. */

@@ -136,3 +136,35 @@ test.for([
   expect(headline()).toBe(said);
   expect(screen.getByLabelText('Steps', { selector: 'ul' }).textContent).toMatch(/from.*on the member: \d/);
 });
+
+test('while no member responds, it keeps the InfluxDB that they have named', async () => {
+  const lab = await renderLab('remote-well', { screen: 'tasks', task: 'cpu_high' });
+  act(() => changeBacktest({ influx: '', password: '' }));
+  await lab.pass(3_000);
+  await lab.pass(3_000);
+  expect(screen.getByLabelText(/^Chart of/)).toBeTruthy();
+
+  const known = 'http://influxdb.example.com:8086/';
+  const jobs = [];
+  const request = lab.host.bridge.request.bind(lab.host.bridge);
+  lab.host.bridge.request = async (name, input) => {
+    if (name === 'backtest.sight') jobs.push(input.influx);
+    return request(name, input);
+  };
+  act(() => {
+    for (const member of lab.host.cluster.state.members)
+      lab.host.cluster.set({ part: 'member', value: { ...member, process: 'unreachable' } });
+  });
+  await lab.pass(31_000);
+  expect(new Set(jobs)).toEqual(new Set([known]));
+  expect(headline()).not.toMatch(/InfluxDB/);
+  expect(screen.getByLabelText(/^Chart of/).closest('.grayscale')).toBeNull();
+});
+
+test('the table is wide enough for a value of ten digits', async () => {
+  useDataChoice.setState({ kind: 'lines', text: 'cpu,cpu=cpu-total,host=a usage_idle: 9876543210 for 1m' });
+  await open('topology');
+
+  const cell = screen.getByTitle('9876543210');
+  expect(cell.closest('[style*=--figure-width]').style.getPropertyValue('--figure-width')).toBe('117px');
+});

@@ -1,5 +1,6 @@
 /** The pane that shows what a rule sees: a headline, a chart and three lists. Values are replayed, and levels come from the members. */
-import { useEffect, useRef, useState, type ReactElement } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
+import { flushSync } from 'react-dom';
 import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
 import type { RuleView } from '../../../../member/base/rule-view.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
@@ -17,7 +18,7 @@ import { useDataChoice } from './data-choice.ts';
 import { DataMenu } from './data-menu.tsx';
 import { paneHeadline, sourceWords } from './pane-words.ts';
 import { PastedLines } from './pasted-lines.tsx';
-import { selectedRow } from './selected-row.ts';
+import { lastFiredGroup, orderRows, selectedRow } from './selected-row.ts';
 import { StopInputs } from './stop-inputs.tsx';
 import { cutNotice } from './try-data.ts';
 import { useUnseenData } from './unseen-data.ts';
@@ -34,7 +35,7 @@ interface ViewPaneProps {
 }
 
 export function ViewPane({ pane, counters, script, editorOf, className }: ViewPaneProps): ReactElement {
-  const { seen, trouble, choice, claims: rows, subject } = pane;
+  const { seen, trouble, choice, claims, subject } = pane;
   const view = seen?.sight;
   const box = useRef<HTMLElement>(null);
   const height = useSize(box)?.height ?? 0;
@@ -43,7 +44,16 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
   const [search, setSearch] = useState(() => wantedGroup.getState().text);
   useEffect(() => wantedGroup.setState({ text: '' }), []);
 
-  const chosen = selectedRow(rows, { key: pane.chosen?.key, search, isEdited: pane.isEdited });
+  const dataButton = useRef<HTMLButtonElement>(null);
+  // The menu item that has opened the dialog is gone, so the dialog can't return the focus by itself.
+  const closeRecordings = (): void => {
+    flushSync(() => setRecordingsOpen(false));
+    dataButton.current?.focus();
+  };
+
+  const lastFired = useMemo(() => view && lastFiredGroup(view, pane.record)?.key, [view, pane.record]);
+  const { rows, order } = orderRows(claims, { isEdited: pane.isEdited, lastFired });
+  const chosen = selectedRow(rows, pane.chosen?.key, search);
   const arrived = useArrivalNote(pane, counters);
   const headline = paneHeadline(pane, { isLab, isUnseen: arrived?.isUnseen === true });
 
@@ -71,7 +81,7 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
     >
       <div className="flex shrink-0 flex-col gap-2 px-6 pt-3.5 @max-[620px]:px-4">
         <ViewHeadline of={headline} isBusy={pane.isBusy}>
-          <DataMenu pane={pane} onRecordings={() => setRecordingsOpen(true)} />
+          <DataMenu ref={dataButton} pane={pane} onRecordings={() => setRecordingsOpen(true)} />
         </ViewHeadline>
         {choice.kind === 'lines' && (
           <PastedLines text={choice.text} onChange={(text) => useDataChoice.setState({ text })} />
@@ -99,11 +109,11 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
           </p>
         )}
       </div>
-      <ViewTables {...{ pane, rows, chosen, search, counters, script }} onSearch={setSearch} />
+      <ViewTables {...{ pane, rows, order, chosen, search, counters, script }} onSearch={setSearch} />
       <SourceLine read={seen?.read} className="border-t border-line-1 px-6 @max-[620px]:px-4">
         {sourceWords(pane, isLab)}
       </SourceLine>
-      {areRecordingsOpen && <RecordingsDialog task={subject.row?.model} onClose={() => setRecordingsOpen(false)} />}
+      {areRecordingsOpen && <RecordingsDialog task={subject.row?.model} onClose={closeRecordings} />}
     </section>
   );
 }

@@ -1,6 +1,6 @@
 /** The three lists below a rule's chart: its groups, its events and its steps. */
 import { ChevronDown } from 'lucide-react';
-import { useState, type ReactElement } from 'react';
+import { useState, type CSSProperties, type ReactElement } from 'react';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { spanWords } from '../../../shared/rule-view/view-words.ts';
 import { countedSegment } from '../../../shared/screen/list-parts.tsx';
@@ -14,9 +14,9 @@ import { useNow } from '../../../ui/use-now.ts';
 import type { ScriptNodes } from '../editor/script-nodes.ts';
 import type { MemberCounters } from '../use-pipeline.ts';
 import { EventsList } from './events-list.tsx';
-import { figureCell, GroupsTable, nameCell } from './groups-table.tsx';
+import { figureCell, figureWidth, GroupsTable, nameCell } from './groups-table.tsx';
 import { SaveAsTest } from './save-as-test.tsx';
-import { matchesSearch } from './selected-row.ts';
+import { matchesSearch, type RowOrder } from './selected-row.ts';
 import { counterCell, StepsTable } from './steps-table.tsx';
 import type { ViewPaneState } from './use-view-pane.ts';
 
@@ -25,6 +25,7 @@ type Tab = 'groups' | 'events' | 'steps';
 interface ViewTablesProps {
   readonly pane: ViewPaneState;
   readonly rows: readonly Claim[];
+  readonly order: RowOrder;
   readonly chosen: Claim | undefined;
   readonly search: string;
   readonly onSearch: (text: string) => void;
@@ -32,7 +33,10 @@ interface ViewTablesProps {
   readonly script: ScriptNodes;
 }
 
-export function ViewTables({ pane, rows, chosen, search, onSearch, counters, script }: ViewTablesProps): ReactElement {
+const orderWords = { changed: 'Changed first', 'last-fired': 'Last fired, then nearest', nearest: 'Nearest first' };
+
+export function ViewTables(props: ViewTablesProps): ReactElement {
+  const { pane, rows, order, chosen, search, onSearch, counters, script } = props;
   const [clickedTab, setTab] = useState<Tab | null>(null);
   const view = pane.seen?.sight;
   const hasNoValues = view === undefined ? pane.trouble !== null : view.groupCount === 0;
@@ -40,8 +44,11 @@ export function ViewTables({ pane, rows, chosen, search, onSearch, counters, scr
   const groupCount = Math.max(rows.length, view?.groupCount ?? 0);
   const testedGroup = pane.chosen ?? rows.find(({ group }) => group?.spells.length) ?? chosen;
 
+  const matching = rows.filter((row) => matchesSearch(row, search));
+  const widths = { '--figure-width': `${figureWidth(tab === 'groups' ? matching : [])}px` } as CSSProperties;
+
   return (
-    <>
+    <div className="contents" style={widths}>
       <div className="flex min-h-[38px] shrink-0 flex-wrap items-center gap-x-2 px-6 text-xs text-ink-3 @max-[620px]:px-4">
         <span className={classes('min-w-fit', tab === 'groups' ? nameCell : 'flex flex-1')}>
           <Segmented<Tab>
@@ -65,9 +72,7 @@ export function ViewTables({ pane, rows, chosen, search, onSearch, counters, scr
             <span className={classes(figureCell, '@max-[620px]:hidden')}>
               {view?.thresholds[0]?.isAbove === false ? 'Lowest' : 'Highest'}
             </span>
-            <span className="min-w-0 flex-1 truncate pl-7 @max-[620px]:hidden">
-              {pane.isEdited ? 'Changed first' : 'Nearest first'}
-            </span>
+            <span className="min-w-0 flex-1 truncate pl-7 @max-[620px]:hidden">{orderWords[order]}</span>
             <SearchField
               label="Find a group"
               value={search}
@@ -91,18 +96,11 @@ export function ViewTables({ pane, rows, chosen, search, onSearch, counters, scr
         tabIndex={tab === 'events' ? 0 : undefined}
         className="min-h-[94px] flex-1 overflow-y-auto"
       >
-        {tab === 'groups' && (
-          <GroupsTable
-            rows={rows.filter((row) => matchesSearch(row, search))}
-            view={view}
-            chosen={chosen?.key}
-            onChoose={pane.choose}
-          />
-        )}
+        {tab === 'groups' && <GroupsTable rows={matching} view={view} chosen={chosen?.key} onChoose={pane.choose} />}
         {tab === 'events' && view !== undefined && <EventsList view={view} />}
         {tab === 'steps' && <StepsTable pane={pane} counters={counters} script={script} />}
       </div>
-    </>
+    </div>
   );
 }
 

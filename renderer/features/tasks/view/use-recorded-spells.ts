@@ -1,0 +1,73 @@
+/** Reads from the members' history when a rule's groups were raised, for the lanes of its chart. */
+import { getHistory } from '../../../../member/api/routes/alerts.ts';
+import { grouped } from '../../../../member/base/grouped.ts';
+import type { Spell } from '../../../../member/base/rule-view.ts';
+import { useAnswering, useLive } from '../../../shared/api/use-live.ts';
+import { useLacks } from '../../../shared/app/lab-context.tsx';
+import { recordedChanges, recordedSpells, type RecordedChange } from '../../../shared/rule-view/chart-parts.ts';
+import type { Claim } from '../../../shared/rule-view/claims.ts';
+import type { GroupSpells } from './chart-content.ts';
+import type { ViewPaneState } from './use-view-pane.ts';
+
+/** A group's levels as the members have recorded them. An original knows only what is open. Null without a record. */
+export function useRecordedSpells(
+  pane: ViewPaneState,
+  row: Claim | undefined,
+  fromMs: number,
+): readonly Spell[] | null {
+  const entries = useHistory(pane, row && { id: row.id })?.entries ?? null;
+  if (pane.record === null || row === undefined || (entries === null && row.alert === undefined)) return null;
+
+  return spellsSince(fromMs, recordedChanges(entries ?? [], row.id, isQueried(pane)), row);
+}
+
+/** The same for all groups but the chosen one. Null unless one page of the history has the whole range. */
+export function useOtherIncidents(
+  pane: ViewPaneState,
+  chosen: Claim | undefined,
+  fromMs: number,
+): GroupSpells[] | null {
+  const history = useHistory(pane, {});
+  if (pane.record === null || history === null || history.next !== null) return null;
+
+  const byId = grouped(history.entries, ({ id }) => id);
+  const rows = new Map(pane.claims.map((row) => [row.id, row]));
+  const open = new Map(pane.record.open.map((alert) => [alert.id, alert]));
+  const ids = new Set([...byId.keys(), ...open.keys()]);
+  ids.delete(chosen?.id ?? '');
+
+  return Array.from(ids, (id) => {
+    const row = rows.get(id);
+    const changes = recordedChanges(byId.get(id) ?? [], id, isQueried(pane));
+    const alert = open.get(id);
+    return {
+      name: row?.name ?? id,
+      spells: spellsSince(fromMs, changes, { alert, sinceMs: row?.sinceMs ?? alert?.sinceMs ?? 0 }),
+    };
+  });
+}
+
+/** The newest page of the rule's history in the view's range. Null without a filter, on an original, and until it has been read. */
+function useHistory({ record, subject, choice }: ViewPaneState, filter: { readonly id?: string } | undefined) {
+  const [member = null] = useAnswering();
+  const areOriginals = useLacks('alerts');
+  const isWanted = record !== null && filter !== undefined && !areOriginals;
+
+  const request = getHistory({ task: subject.draft.task, ...filter, since: `${Math.ceil(choice.lengthMs / 60_000)}m` });
+  return useLive(isWanted ? member : null, request, { everyMs: 5_000 }).value;
+}
+
+const isQueried = ({ subject }: ViewPaneState): boolean => subject.row?.model.type === 'batch';
+
+function spellsSince(
+  fromMs: number,
+  changes: readonly RecordedChange[],
+  { alert, sinceMs }: Pick<Claim, 'alert' | 'sinceMs'>,
+): readonly Spell[] {
+  const spells = recordedSpells(changes, alert && { level: alert.level, sinceMs });
+  // A rule without recoveries leaves its last change open.
+  const ended = spells.map((spell) =>
+    spell.toMs === null && alert === undefined ? { ...spell, toMs: spell.fromMs } : spell,
+  );
+  return ended.filter(({ toMs }) => (toMs ?? Infinity) >= fromMs);
+}
