@@ -30,6 +30,7 @@ export async function formCluster({ context, watch, onJoined }: Formation): Prom
   if (context.plan.engine.kind === 'path') return formForeign(context, members, onJoined);
   if (members.length < 2) return ok(undefined);
 
+  // These are in a cluster already.
   const founded = members.filter(({ name }) => memberState(context, name)?.clusterState === 'initialized');
   for (const member of members) {
     const adder = await chooseAdder(context, member, founded, founded[0] ?? members[0]);

@@ -43,6 +43,7 @@ export function showPlan(context: Pick<LabContext, 'store' | 'plan' | 'settings'
   const delayPerMemberMs = Math.max(...members.map((member) => member.delayPerMemberMs));
   const inForce = { redundancy, delayPerMemberMs };
 
+  // The settings in which some member's own file overrules what the user has chosen for the lab.
   const overruled = (['redundancy', 'delayPerMemberMs'] as const)
     .filter((setting) => inForce[setting] !== plan[setting])
     .map((setting) => ({
@@ -115,6 +116,8 @@ export function runningMembers(context: Pick<LabContext, 'store' | 'plan'>): Pla
 export function anotherMember(context: LabContext, name: string): Result<PlannedMember, LabError> {
   const running = runningMembers(context).filter((member) => member.name !== name);
   const { clusterId } = memberState(context, name) ?? {};
+
+  // A member of the same cluster is best, and then one of any cluster.
   const best =
     running.find((member) => memberState(context, member.name)?.clusterId === clusterId) ??
     running.find((member) => memberState(context, member.name)?.clusterState === 'initialized') ??
@@ -186,7 +189,7 @@ export function showFaults(context: LabContext): void {
   const changes: Change[] = [{ part: 'faults', value: faults }];
   context.faults.record(Date.now());
 
-  // Faults of processes and links have their own kinds of journal entries.
+  // The journal's `inbox` entry has all faults except those of processes and links, which have their own entries.
   const isInInboxEntry = ({ kind }: ActiveFault): boolean => isInboxFault(kind) || isMemberFault(kind);
   const before = context.store.state.faults.filter(isInInboxEntry);
   const after = faults.filter(isInInboxEntry);

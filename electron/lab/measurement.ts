@@ -111,12 +111,8 @@ async function measureNow(running: RunningLab): Promise<Result<Measurement, LabE
   const topic = context.store.state.topics.find(({ handlers, owners }) => handlers > 0 && owners.length > 0)?.topic;
   const crashes = await measureCrashes(running, topic);
 
-  const [asked] = runningMembers(context);
-  const cleared =
-    topic === undefined || asked === undefined ? null : await clearTestAlert(clientOf(context.plan, asked), topic);
+  if (topic !== undefined) await endTestAlert(context, topic);
   if (!crashes.ok) return crashes;
-  if (cleared?.ok === false)
-    context.journal.write({ kind: 'trouble', message: `The test alert is still open: ${cleared.error.message}` });
 
   return ok({
     at: Date.now(),
@@ -125,6 +121,16 @@ async function measureNow(running: RunningLab): Promise<Result<Measurement, LabE
     traffic: traffic.value,
     crashes: crashes.value,
   });
+}
+
+/** A failure is only noted, because the measurement is complete. */
+async function endTestAlert(context: LabContext, topic: string): Promise<void> {
+  const [member] = runningMembers(context);
+  if (member === undefined) return;
+
+  const cleared = await clearTestAlert(clientOf(context.plan, member), topic);
+  if (!cleared.ok)
+    context.journal.write({ kind: 'trouble', message: `The test alert is still open: ${cleared.error.message}` });
 }
 
 type TrafficCounter = keyof ResponseTo<typeof getTraffic>;
@@ -138,6 +144,7 @@ async function measureIdleTraffic(context: LabContext): Promise<Result<Measureme
   await delay(idleMs);
   const after = await Promise.all(members.map((member) => clientOf(context.plan, member).send(getTraffic)));
   const seconds = (performance.now() - from) / 1_000;
+
   const sum = (counters: typeof after, key: TrafficCounter): number =>
     counters.reduce((total, counter) => total + (counter.ok ? counter.value[key] : 0), 0);
   const perSecond = (key: TrafficCounter): number => (sum(after, key) - sum(before, key)) / seconds / members.length;

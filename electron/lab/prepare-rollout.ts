@@ -106,6 +106,7 @@ async function prepareProject(
   const request = isOldRollout ? { isFlat } : { variables: isTrusted ? process.env : {}, leavesUnset: true };
   const files = await readPlanSource({ dir, environment, prunes }, { ...request, check: check.value }, programs);
 
+  // A command fails on a broken project. The window shows the problem in place of the changes.
   if (!files.ok) {
     const project = { environments, problem: files.error, left: [], remarks: [], warnings: [] };
     return isCommand ? files : ok({ members: [], changes: [], record: async () => ok(undefined), project });
@@ -158,7 +159,10 @@ export async function prepareUndo(
     return err(`the last rollout to ${connection} came from ${last.lab}, not from ${lab.name}`);
 
   const project = readProjectRecord(lab.dir);
-  const hasRecord = existsSync(lab.dir) && !(project.ok && project.value.dir !== null);
+  const followsFolder = project.ok && project.value.dir !== null;
+
+  // Only a lab that was copied from the cluster keeps a record of what it has rolled out.
+  const hasRecord = existsSync(lab.dir) && !followsFolder;
   return prepare(source, reached, {
     changesFor: (members) => undoChanges(last, members),
     record: async (done) => (hasRecord ? recordRollout(lab.dir, connection, done) : ok(undefined)),
@@ -227,9 +231,8 @@ export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyReco
 
     const isSample =
       handler !== undefined || (isTask(definition) && samples.tasks.some(({ id }) => id === definition.id));
-    return isSample || isSameDefinition(findDefinition(unrelated, name), redactDefinition(definition))
-      ? []
-      : [definition];
+    const isUnrelated = isSameDefinition(findDefinition(unrelated, name), redactDefinition(definition));
+    return isSample || isUnrelated ? [] : [definition];
   });
   return { ...groupDefinitions(kept), unreadable: lab.unreadable };
 }

@@ -68,8 +68,10 @@ export async function recentInInflux(
 }
 
 /**
- * Lists the measurements, with their fields and tags. InfluxDB 2 needs a SELECT for each one's tags. With `ruleMeasurements`, those
- * read only the last day and keep to the budget, and the rule's own measurements come first.
+ * Lists the measurements, with their fields and tags. On InfluxDB 2, the tags of each measurement cost a SELECT.
+ *
+ * A rule's page passes the measurements that its rule reads as `ruleMeasurements`. The SELECTs then cover only the last
+ * day, and other measurements get their tags only while the page's budget of queries lasts.
  */
 export async function storedInInflux(
   ask: AskInflux,
@@ -79,7 +81,7 @@ export async function storedInInflux(
   if (!sources.ok) return sources;
 
   const { version, places } = sources.value;
-  const during = ruleMeasurements && 'time > now() - 1d';
+  const timeFilter = ruleMeasurements === undefined ? undefined : 'time > now() - 1d';
   const stored: StoredMeasurement[] = [];
   // Each place keeps a query for each of the rule's own measurements.
   let spareQueries = ruleBudget.queries - places.length * (ruleMeasurements?.length ?? 0);
@@ -88,15 +90,15 @@ export async function storedInInflux(
     const fields = await ask(fieldKeysStatement(version, place, ['/.*/']));
     if (!fields.ok) return fields;
 
-    const wanted = fields.value.filter(({ name }) => {
-      if (ruleMeasurements === undefined || ruleMeasurements.includes(name)) return true;
-
-      spareQueries -= 1;
-      return spareQueries >= 0;
-    });
+    const wanted = [];
+    for (const measurement of fields.value) {
+      const isBudgeted = ruleMeasurements !== undefined && !ruleMeasurements.includes(measurement.name);
+      if (isBudgeted) spareQueries -= 1;
+      if (!isBudgeted || spareQueries >= 0) wanted.push(measurement);
+    }
 
     const tagSeries = [];
-    for (const statement of tagKeysStatements(version, place, ['/.*/'], wanted, during)) {
+    for (const statement of tagKeysStatements(version, place, ['/.*/'], wanted, timeFilter)) {
       const tags = await ask(statement);
       if (!tags.ok) return tags;
       tagSeries.push(...tags.value);

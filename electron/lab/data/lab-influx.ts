@@ -26,12 +26,13 @@ export class LabInflux {
     this.#post = post;
   }
 
+  /** Posts the write. The first one to a retention policy creates that, and has the members subscribe. */
   readonly send = async (write: TimedLines): Promise<Sent> => {
     const key = JSON.stringify([write.db, write.rp]);
     if (this.#ready.has(key)) {
       const sent = await this.#post(write);
-      // Somebody may have dropped the database since.
-      if (!sent.ok || !/(database|retention policy) not found/.test(sent.value.body)) return sent;
+      const wasDroppedSince = sent.ok && /(database|retention policy) not found/.test(sent.value.body);
+      if (!wasDroppedSince) return sent;
     }
 
     const created = await createPlace(this.#url, write);
@@ -78,7 +79,9 @@ export class LabInflux {
 
     // A frozen member can't subscribe now, so it gets a copy of its subscription to the sample data.
     for (const model of subscriptionsTo(samplePlace)) {
-      if (!unreached.includes(model.destinations.join()) || wanted.some(({ name }) => name === model.name)) continue;
+      const isOfUnreachedMember = unreached.includes(model.destinations.join());
+      const exists = wanted.some(({ name }) => name === model.name);
+      if (!isOfUnreachedMember || exists) continue;
 
       const copy = { ...model, database: db, retentionPolicy: rp };
       const created = await askInflux(this.#url, createStatement(copy));

@@ -49,6 +49,7 @@ export class LabPoints {
     this.#store = new StoreProcess(programs.labStore, onTrouble);
     this.ask = this.#store.ask;
 
+    // `own` is the rate of the user's own points. The state has it only while such points come.
     this.rate = new PointRate((own) => {
       const { own: _before, ...data } = state.state.data;
       state.changeRoutinely({ part: 'data', value: own === undefined ? data : { ...data, own } });
@@ -67,6 +68,7 @@ export class LabPoints {
       intake: this.intake,
       secret: plan.secret,
       isOwnCall,
+      // In a copy of production, a task's output reaches the members only if it would do so there.
       comesBack: (cluster, place) =>
         !context.plan.isSandboxed || comesBack(context.plan.productionInflux ?? usualSections, cluster, place),
       holdsProduction: () => this.holdsProduction,
@@ -90,6 +92,7 @@ export class LabPoints {
       if (!taken.ok) return taken.error;
 
       const { outcomes, error } = taken.value;
+      // If the lab has an InfluxDB, that takes the write for all members.
       const outcome = outcomes.get(name) ?? outcomes.get('influxd');
       if (outcome === undefined || !receivers.includes(name)) return `${name} is not running`;
 

@@ -59,16 +59,16 @@ export class ProductionData {
     this.#follower = new Follower({
       read: async (round, signal) => {
         const read = await this.#read(source, round, signal);
-        if (read.ok) points.holdsProduction = true;
+        if (!read.ok) return read;
+        points.holdsProduction = true;
 
-        // Production may have hosts with the same names.
-        if (read.ok && round.step === 'first' && !signal.aborted)
-          void points.ask('forget', sampleSeries(store.state.data));
+        // The store drops the sample hosts' points, because production may have hosts with the same names.
+        if (round.step === 'first' && !signal.aborted) void points.ask('forget', sampleSeries(store.state.data));
         return read;
       },
       play: (due) => this.#play(due),
       keep: (history) => void points.intake.keep(history),
-      // If the store has ended, its successor refuses everything before its own start.
+      // A failure needs no handling: a restarted store refuses all queries for the time before its own start.
       lacks: (measurements, beforeMs) => void points.ask('lacks', { measurements, beforeMs }),
       show: (state) =>
         store.change({
@@ -109,6 +109,7 @@ export class ProductionData {
         "this lab has an InfluxDB, and production's data must stay in memory. Copy the connection into a new lab",
       );
 
+    // Each member has its own copy of a task.
     const copies = await this.#listTasks();
     const versions = copies.map(({ id: task, script, dbrps, vars }) => ({ task, script, dbrps, vars }));
     const tasks = distinctBy(versions, ({ task, script }) => task + script);
@@ -120,6 +121,7 @@ export class ProductionData {
     const answer = JSON.parse(printed.value) as FollowedRound | { readonly message: string };
     if ('message' in answer) return err(answer.message);
 
+    // A task can be called idle only once it has had a round of data.
     const idle = round.step === 'next' ? idleTasks(copies) : [];
     const unfed = distinctBy([...idle, ...answer.cost.unfed], ({ task }) => task);
     return ok({ ...answer, cost: { ...answer.cost, unfed } });

@@ -29,18 +29,27 @@ export class WriteQueue {
 
   /** The pieces of one write may be of any size. Earlier writes make room for them. */
   add(pieces: readonly TimedLines[]): Promise<readonly Sent[]> {
-    while (this.waitingSeconds >= longestWaitSeconds || this.#waitingLength > mostWaitingLength)
-      this.#shift()?.done(err('it is too far behind'));
-    const sent = pieces.map(
-      (write) => new Promise<Sent>((done) => void this.#waiting.push({ write, at: performance.now(), done })),
-    );
-    for (const { lines } of pieces) this.#waitingLength += lines.length;
+    while (this.#isFull) this.#shift()?.done(err('it is too far behind'));
+
+    const sent = pieces.map((write) => this.#push(write));
     if (!this.#isSending) void this.#drain();
     return Promise.all(sent);
   }
 
   clear(): void {
     while (this.#waiting.length > 0) this.#shift()?.done(err('it is not running'));
+  }
+
+  get #isFull(): boolean {
+    return this.waitingSeconds >= longestWaitSeconds || this.#waitingLength > mostWaitingLength;
+  }
+
+  /** Resolves once the write has been sent, or dropped. */
+  #push(write: TimedLines): Promise<Sent> {
+    this.#waitingLength += write.lines.length;
+    return new Promise((done) => {
+      this.#waiting.push({ write, at: performance.now(), done });
+    });
   }
 
   #shift() {
@@ -51,7 +60,12 @@ export class WriteQueue {
 
   async #drain(): Promise<void> {
     this.#isSending = true;
-    for (let next = this.#shift(); next !== undefined; next = this.#shift()) next.done(await this.#send(next.write));
+
+    for (let next = this.#shift(); next !== undefined; next = this.#shift()) {
+      const sent = await this.#send(next.write);
+      next.done(sent);
+    }
+
     this.#isSending = false;
   }
 }

@@ -25,6 +25,7 @@ export class FaultRegistry {
   private readonly processes = new Map<string, { fault: ProcessFault; since: number }>();
   /** Wrong clocks and missing data, by their ID. */
   private readonly members = new Map<string, ActiveFault>();
+  /** Every setting that each member's clock has had, oldest first. */
   private readonly clocks = new Map<string, readonly ClockSetting[]>();
   private inbox: InboxFaults = new Map();
   private undoHistory: Undo[] = [];
@@ -54,6 +55,7 @@ export class FaultRegistry {
 
   /** Like `setMember`, but adds nothing to the undo history. */
   restoreMember(name: string, change: MemberChange, at: number): void {
+    // A change is about either the data or the clock.
     const { clockAheadMs: aheadMs, isDataCut } = { ...healthyMember, ...change };
     const kind = 'isDataCut' in change ? 'no-data' : 'clock';
     const id = `${kind}:${name}`;
@@ -96,13 +98,24 @@ export class FaultRegistry {
 
   /** Records the same fault settings for each of the given one-way links. A single undo reverts them all. */
   setLinks(directions: readonly Direction[], settings: LinkSettings | null, at: number): void {
-    const links = directions.map(({ from, to }) => {
-      const current = this.links.get(linkKey(from, to));
-      const isSameKind = current !== undefined && linkFaultKind(current.settings) === linkFaultKind(settings);
-      if (settings === null || linkFaultKind(settings) === null) this.links.delete(linkKey(from, to));
-      else this.links.set(linkKey(from, to), { settings, since: isSameKind ? current.since : at });
-      return { from, to, previous: current?.settings ?? null };
-    });
+    const links = [];
+
+    for (const { from, to } of directions) {
+      const key = linkKey(from, to);
+      const current = this.links.get(key);
+      links.push({ from, to, previous: current?.settings ?? null });
+
+      const kind = linkFaultKind(settings);
+      if (settings === null || kind === null) {
+        this.links.delete(key);
+        continue;
+      }
+
+      // Another value for the same kind of fault continues that fault.
+      const continues = current !== undefined && linkFaultKind(current.settings) === kind;
+      this.links.set(key, { settings, since: continues ? current.since : at });
+    }
+
     this.undoHistory.push({ kind: 'links', links });
   }
 
@@ -185,10 +198,9 @@ export class FaultRegistry {
     for (const [key, { settings, since }] of this.links) {
       const [from = '', to = ''] = key.split(' ');
       const kind = linkFaultKind(settings) ?? 'delay';
-      const back = faults.find(
-        ({ members, kind: other }) => members[0] === to && members[1] === from && other === kind,
-      );
-      if (back !== undefined && sameSettings(this.settings(to, from), settings)) continue;
+      const isReverseListed = faults.some(({ id }) => id === `${kind}:${to}:${from}`);
+      if (isReverseListed && sameSettings(this.settings(to, from), settings)) continue;
+
       faults.push({ id: `${kind}:${from}:${to}`, kind, members: [from, to], since });
     }
 

@@ -137,12 +137,14 @@ export class LabFaults {
       const healed = this.lab.store.state.faults.length;
       running.context.faults.clear(Date.now());
       running.faultsChanged();
+
       const { supervisor } = running.context;
       const names = [...this.lab.store.state.members.map(({ name }) => name), 'influxd'];
       const down = names.filter((name) => /^(frozen|crashed|stopped|failed)$/.test(supervisor.info(name)?.state ?? ''));
       const results = await Promise.all(down.map((name) => this.healMember(name)));
-      const failed = results.find((result) => !result.ok);
-      return failed === undefined || failed.ok ? ok(healed) : failed;
+
+      for (const result of results) if (!result.ok) return result;
+      return ok(healed);
     });
   }
 

@@ -14,6 +14,7 @@ const slackMs = 1_000;
  * some times twice, and then the later one is meant.
  */
 export function trueTime(settings: readonly ClockSetting[], at: number, now: number): number {
+  // One reading for each period of the clock, the first of which had no fault: what `at` means if it is from then.
   const readings = [{ from: -Infinity, aheadMs: 0 }, ...settings].map(({ from, aheadMs }, index) => ({
     time: at - aheadMs,
     from,
@@ -21,7 +22,9 @@ export function trueTime(settings: readonly ClockSetting[], at: number, now: num
   }));
 
   const fitting = readings.findLast(({ time, from, until }) => time >= from && time <= until);
-  // A frozen member hears of a new setting only when it is thawed.
+  if (fitting !== undefined) return fitting.time;
+
+  // None fits if the member was frozen, because it hears of a new setting only when it is thawed.
   const [nearest] = readings.toSorted((a, b) => Math.abs(a.time - now) - Math.abs(b.time - now));
-  return (fitting ?? nearest)?.time ?? at;
+  return nearest?.time ?? at;
 }

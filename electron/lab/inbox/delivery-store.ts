@@ -38,8 +38,9 @@ export class DeliveryStore {
   private batchTimer: NodeJS.Timeout | null = null;
   private bytes = 0;
   private lastSeq = 0;
+  /** The sequence number of the first delivery to show. Emptying the inbox moves it on. */
   private first = 1;
-  /** The value of `first` (the first delivery to show) before the inbox was last emptied. Used to undo the emptying. */
+  /** The value of `first` before the inbox was last emptied. Used to undo the emptying. */
   private firstBefore = 1;
 
   /** `onCount` is called with the new `count` when deliveries arrive, at most five times a second. */
@@ -98,11 +99,16 @@ export class DeliveryStore {
    * Handles a batch. `arrived` is its number of deliveries. Starts the next batch interval unless this batch is empty.
    */
   private handleBatch(arrived: number): void {
-    if (arrived < flood.deliveries || Date.now() - this.written.at >= flood.everyMs) this.write();
-    const { lastSeq } = this;
-    this.batchTimer =
-      arrived === 0 ? null : setTimeout(() => this.handleBatch(this.lastSeq - lastSeq), batchIntervalMs);
-    if (arrived > 0) this.onCount(this.count);
+    const isFlood = arrived >= flood.deliveries;
+    const isWriteOverdue = Date.now() - this.written.at >= flood.everyMs;
+    if (!isFlood || isWriteOverdue) this.write();
+
+    this.batchTimer = null;
+    if (arrived === 0) return;
+
+    const seqBefore = this.lastSeq;
+    this.batchTimer = setTimeout(() => this.handleBatch(this.lastSeq - seqBefore), batchIntervalMs);
+    this.onCount(this.count);
   }
 
   /** Appends the deliveries that are not in the file yet, followed by any `Emptied` markers passed in. */

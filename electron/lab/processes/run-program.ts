@@ -14,7 +14,7 @@ export function runInTerminal(words: readonly string[]): Promise<number> {
   });
 }
 
-/** Returns what the program prints. It has failed if it prints nothing and ends with an error. */
+/** Returns what the program prints. Exit code 1 with some output is a result, such as a failed test, and no failure. */
 export function runForOutput(
   words: readonly string[],
   input: unknown = null,

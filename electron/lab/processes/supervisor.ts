@@ -56,8 +56,11 @@ interface Entry {
   spec: ProcessSpec;
   info: ProcessInfo;
   log: LogFile;
+  /** Null once the process has exited. */
   child: ChildProcess | null;
+  /** The exit that the lab has asked for, if any. */
   expected: Expected;
+  /** The error that the process or the system has reported. */
   failure: string | null;
   /** Called once the process is serving requests or has exited. */
   onStarted: ((result: Result<void, string>) => void) | null;
@@ -102,10 +105,15 @@ export class Supervisor {
    */
   async start(spec: ProcessSpec): Promise<Result<void, string>> {
     const existing = this.table.get(spec.name);
+
+    // A process that the lab is ending must be gone before it starts again.
     if (existing?.child && existing.expected !== null)
       await new Promise<void>((resolve) => existing.onGone.push(resolve));
-    if (existing?.child)
-      return existing.info.state === 'frozen' ? err(`${spec.name} is frozen, not stopped`) : existing.started;
+
+    if (existing?.child) {
+      if (existing.info.state === 'frozen') return err(`${spec.name} is frozen, not stopped`);
+      return existing.started;
+    }
 
     const entry = existing ?? this.newEntry(spec);
     entry.spec = spec;

@@ -83,9 +83,10 @@ async function restoreState(running: RunningLab, { data, links, members }: Profi
   const changes: Result<unknown, LabError>[] = await Promise.all(
     data.incidents.map(({ host, incident }) => running.data.incident(host, incident)),
   );
-  changes.push(...(data.series ?? []).map((one) => running.data.startSeries(one)));
+  for (const series of data.series ?? []) changes.push(running.data.startSeries(series));
   if (data.paused) changes.push(await running.data.pause(true));
   for (const change of changes) if (!change.ok) return err(change.error.message);
+
   for (const { from, to, ...settings } of links) context.faults.setLinks([{ from, to }], settings, Date.now());
   running.faultsChanged();
 

@@ -53,6 +53,8 @@ export function changedOptions(
   const described = Object.entries(values).flatMap(([path, { text }]) => {
     const option = optionAt(path);
     if (option === undefined) return [];
+
+    // A new lab's values are in `usual`. They may differ from the member's own defaults.
     const standard = tomlValue(option.field, option.field.default);
     const isChanged = text !== (usual[path]?.text ?? standard);
     return [{ ...option, path, text, isChanged, isDefault: text === standard }];
@@ -66,7 +68,8 @@ export function changedOptions(
     // In a profile, a list section such as [[slack]] replaces the default list entirely. So if any part of the list has
     // changed, all its elements must be saved.
     const isInChangedList = isAlertService(section) && sections[section].repeats && changedSections.has(section);
-    const isSaved = isInChangedList ? !isDefault || key === sections[section].elementKey : isChanged;
+    const namesElement = isInChangedList && key === sections[section].elementKey;
+    const isSaved = isInChangedList ? !isDefault || namesElement : isChanged;
     if (!isSaved) continue;
 
     if (portableField(path) === null) {
@@ -74,8 +77,10 @@ export function changedOptions(
       continue;
     }
 
-    const value = valueWithoutSecrets(key, toml.parse(`value = ${text}`)['value'], (secret) => {
-      if (secret.by === 'name' || withPlaceholder(secret) !== secret.text) leftOut.push(path);
+    const parsed = toml.parse(`value = ${text}`)['value'];
+    const value = valueWithoutSecrets(key, parsed, (secret) => {
+      const losesSomething = secret.by === 'name' || withPlaceholder(secret) !== secret.text;
+      if (losesSomething) leftOut.push(path);
       return withPlaceholder(secret);
     });
     options[path] = z.json().parse(value);
@@ -129,7 +134,9 @@ function withNamedWorkspaces(options: Options): Options {
 function placeholdersBeside(path: string): (readonly [string, string])[] {
   const section = optionAt(path)?.section ?? '';
   if (!isAlertService(section)) return [];
-  return Object.entries<Field<unknown>>(sections[section].fields)
-    .filter(([, { secret, kind, isHiddenUntilSet }]) => secret && kind === 'string' && !isHiddenUntilSet)
-    .map(([key]) => [path.replace(/(?<![^.])[^.]+$/, key), JSON.stringify(placeholderFor(section, key))]);
+
+  const fields = Object.entries<Field<unknown>>(sections[section].fields);
+  const secrets = fields.filter(([, field]) => field.secret && field.kind === 'string' && !field.isHiddenUntilSet);
+  const prefix = path.slice(0, path.lastIndexOf('.') + 1);
+  return secrets.map(([key]) => [prefix + key, JSON.stringify(placeholderFor(section, key))]);
 }

@@ -29,6 +29,7 @@ const pollIntervalMs = 150;
 /** Git and editors write several files, or one file in several steps. */
 const settleMs = 30;
 
+/** A folder's `stamp` changes whenever one of its files does. `members` lists their processes. */
 const nothingSeen: { readonly stamp: Result<string, string> | null; readonly members: string } = {
   stamp: null,
   members: '',
@@ -53,7 +54,8 @@ export class LabProject {
     this.lab = lab;
     this.reader = new ProjectReader(program);
     lab.store.watch(() => {
-      if (lab.isUp !== (this.timer !== null)) this.restartPolling();
+      const isPolling = this.timer !== null;
+      if (lab.isUp !== isPolling) this.restartPolling();
     });
   }
 
@@ -110,8 +112,12 @@ export class LabProject {
     const refusal = this.awayRefusal(isSame, isTrusted);
     if (refusal !== null) return refusal;
 
-    const removed = isSame ? ok(undefined) : await this.removeAll();
-    const sandboxed = removed.ok ? await updateSandbox(running, isTrusted) : removed;
+    if (!isSame) {
+      const removed = await this.removeAll();
+      if (!removed.ok) return removed;
+    }
+
+    const sandboxed = await updateSandbox(running, isTrusted);
     if (environment !== this.record.environment) this.seen = nothingSeen;
     if (sandboxed.ok) await this.saveRecord({ dir, isTrusted, isFollowed: true, environment });
     return sandboxed;
@@ -120,7 +126,10 @@ export class LabProject {
   /** Removes the project's definitions from the members. Its files stay. */
   close(): Promise<Done> {
     return this.change(['project', '--close'], async (running) => {
-      const removed = this.refusalIfAway(() => true) ?? (await this.removeAll());
+      const refusal = this.refusalIfAway(() => true);
+      if (refusal !== null) return refusal;
+
+      const removed = await this.removeAll();
       return removed.ok ? updateSandbox(running, true) : removed;
     });
   }
@@ -158,9 +167,8 @@ export class LabProject {
    */
   private awayRefusal(isSame: boolean, isTrusted: boolean): Done | null {
     const leavesUntrusted = !isSame && isTrusted && this.record.dir !== null && !this.record.isTrusted;
-    return this.refusalIfAway(
-      (process) => leavesUntrusted || (process === 'frozen' && !isTrusted && !this.lab.plan.isSandboxed),
-    );
+    const entersSandbox = !isTrusted && !this.lab.plan.isSandboxed;
+    return this.refusalIfAway((process) => leavesUntrusted || (entersSandbox && process === 'frozen'));
   }
 
   private refusalIfAway(matters: (process: string) => boolean): Done | null {
@@ -274,19 +282,22 @@ export class LabProject {
 
   private shown(file: ProjectFile): FollowedFile {
     const { definition, path } = file;
+
+    // An error is null if the member has the definition, and undefined if that is unknown.
     const errors = this.lab.plan.members.map(({ name }) => ({
       name,
       error: definition === null ? undefined : this.syncOf(name).errorOf(definition),
     }));
 
     const refused = errors.find(({ error }) => typeof error === 'string');
+    const hasFailed = definition === null || refused !== undefined;
     const good = this.record.good[path];
+
     return {
       ...file,
       definedOn: errors.filter(({ error }) => error === null).map(({ name }) => name),
       refusal: refused === undefined ? null : `${refused.name}: ${refused.error ?? ''}`,
-      keepsEarlier:
-        good !== undefined && (definition === null || refused !== undefined) && !isDeepStrictEqual(good, definition),
+      keepsEarlier: hasFailed && good !== undefined && !isDeepStrictEqual(good, definition),
     };
   }
 

@@ -60,8 +60,8 @@ export function configToStartWith(
   if (!generated.ok || file === null || !isEdited(file)) return generated;
 
   const old = before?.members.find(({ name }) => name === member.name);
-  const last = before === null || old === undefined ? generated : memberConfig(before, old);
-  const planned = last.ok ? tomlChanges(last.value, generated.value) : [];
+  const generatedBefore = before === null || old === undefined ? generated : memberConfig(before, old);
+  const planned = generatedBefore.ok ? tomlChanges(generatedBefore.value, generated.value) : [];
   const text = planned.reduce(withTomlChange, file);
   if (plan.engine.kind === 'path') return ok(text);
 
@@ -204,6 +204,7 @@ function setOption(config: Table, setting: MemberSetting): string | null {
   const last = path.pop();
   if (last === undefined || last === '') return 'the key is missing';
 
+  // Walks down the path, and creates what is missing. `current` is a section or a list, and `table` the last section.
   let table: Table = config;
   let current: SettingValue | Table | (Table | string)[] | undefined = config;
 

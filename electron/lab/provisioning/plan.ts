@@ -160,27 +160,26 @@ export function makePlan(
 
   const redirectsOutsideAlerts =
     engine.kind === 'bundled' && (saved?.redirectsOutsideAlerts ?? options.redirectsOutsideAlerts ?? true);
+  const isUnjoined = (options.isUnjoined ?? saved?.isUnjoined) === true;
+  // A sandbox that is asked for now is for good, even if the saved one could be lifted.
+  const isSandboxLiftable = saved?.isSandboxLiftable === true && options.isSandboxed !== true;
+  const savedInflux = saved?.influx ?? null;
+
   const plan: Plan = {
     version: formatVersions.plan,
     name: options.name,
     dir: options.dir,
     members,
     inboxPort: ports.keep(saved?.inboxPort, firstInboxPort),
-    influx:
-      data.kind === 'spawn'
-        ? {
-            http: ports.keep(saved?.influx?.http, firstInfluxPort),
-            rpc: ports.keep(saved?.influx?.rpc, firstInfluxPort),
-          }
-        : (saved?.influx ?? null),
+    influx: data.kind === 'spawn' ? ports.forInflux(savedInflux) : savedInflux,
     redundancy: options.redundancy ?? saved?.redundancy ?? Math.min(2, count),
     delayPerMemberMs: options.delayPerMemberMs ?? saved?.delayPerMemberMs ?? 2_000,
     data,
     engine,
     settings: [...(options.settings ?? saved?.settings ?? [])],
-    ...((options.isUnjoined ?? saved?.isUnjoined) === true && { isUnjoined: true }),
+    ...(isUnjoined && { isUnjoined }),
     isSandboxed,
-    ...(saved?.isSandboxLiftable === true && options.isSandboxed !== true ? { isSandboxLiftable: true } : {}),
+    ...(isSandboxLiftable && { isSandboxLiftable }),
     ...(saved?.productionInflux && { productionInflux: saved.productionInflux }),
     redirectsOutsideAlerts,
     secret: saved === null || saved.secret === '' ? secret : saved.secret,
@@ -188,7 +187,8 @@ export function makePlan(
   };
 
   const formerInboxPort = saved?.formerInboxPort ?? saved?.inboxPort ?? noPort;
-  return ok([noPort, plan.inboxPort].includes(formerInboxPort) ? plan : { ...plan, formerInboxPort });
+  const hasInboxMoved = formerInboxPort !== noPort && formerInboxPort !== plan.inboxPort;
+  return ok(hasInboxMoved ? { ...plan, formerInboxPort } : plan);
 }
 
 /** The error shown if the user tries to copy definitions into a lab that runs another program (`--engine`). */
@@ -273,6 +273,10 @@ class PortAllocator {
       rpc: this.keep(old?.rpc, firstMemberPort),
       api: this.keep(old?.api, firstMemberPort),
     };
+  }
+
+  forInflux(old: Plan['influx']): Plan['influx'] {
+    return { http: this.keep(old?.http, firstInfluxPort), rpc: this.keep(old?.rpc, firstInfluxPort) };
   }
 
   /** Returns the saved port if it is still free, or else the first free one from `first` on. */

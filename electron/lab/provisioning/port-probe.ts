@@ -12,14 +12,17 @@ import { freshSecret } from '../access/secret.ts';
 
 /** Whether this port is free on 127.0.0.1. A port that is bound on all addresses counts as in use. */
 export async function isPortFree(port: number, udp: boolean, system = thisSystem()): Promise<boolean> {
-  if (!(await system.canListen(port)) || (udp && !(await system.canBind(port)))) return false;
+  if (!(await system.canListen(port))) return false;
+  if (udp && !(await system.canBind(port))) return false;
   if (system.platform === 'linux') return true;
+
   // Other systems let us bind 127.0.0.1 beside a program that listens on all addresses, and we would take its traffic.
   // Binding all addresses would find it, but the firewall would then ask the user for permission.
   if (await answers(port)) return false;
 
   // Only Windows allows the same for UDP.
-  return !udp || system.platform !== 'win32' || netstatPid(await system.sockets(), port, true) === undefined;
+  if (!udp || system.platform !== 'win32') return true;
+  return netstatPid(await system.sockets(), port, true) === undefined;
 }
 
 /** Listing the sockets starts a program, so the ports of one plan share one list. */
@@ -97,10 +100,10 @@ export async function memberOnFreePorts(plan: Plan): Promise<Result<{ plan: Plan
 
 type Ports = readonly { readonly port: number; readonly udp: boolean }[];
 
-/** Creates a plan and checks its ports, retrying until all of them are free. */
+/** Calls `plan` with the ports that are known to be taken, until all those that its result wants are free. */
 async function planUntilFree<T>(
   dir: string,
-  first: Ports,
+  savedPlanPorts: Ports,
   plan: (taken: ReadonlyMap<number, string>) => Result<T, string>,
   wanted: (plan: T) => Ports,
 ): Promise<Result<T, string>> {
@@ -108,6 +111,7 @@ async function planUntilFree<T>(
   const checked = new Set(taken.keys());
   const system = thisSystem();
 
+  // Also adds the ports that are not free to `taken`.
   const areFree = async (ports: Ports): Promise<boolean> => {
     let isAllFree = true;
     for (const { port, udp } of ports) {
@@ -120,7 +124,7 @@ async function planUntilFree<T>(
     return isAllFree;
   };
 
-  await areFree(first);
+  await areFree(savedPlanPorts);
   for (;;) {
     const made = plan(taken);
     if (!made.ok || (await areFree(wanted(made.value)))) return made;

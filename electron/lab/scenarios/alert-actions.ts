@@ -77,13 +77,16 @@ export class AlertActions {
     const body = { id: task, ...scriptFields(readTextFile(fs, file).text), status: 'enabled' } as const;
     const defined = await this.onEachMember(async (name) => {
       const existing = await this.lab.members.readApi(name, getTask(task, []).path);
-      if (!existing.ok || existing.value.status !== 404) return existing;
+      const isMissing = existing.ok && existing.value.status === 404;
+      if (!isMissing) return existing;
+
       if (!this.tasks.has(task)) this.tasks.set(task, null);
       return this.change(name, createTask(body), `kapacitor define ${task} -tick ${folder}/${task}.tick`);
     });
     return defined.ok ? this.switchTask(task, true) : defined;
   }
 
+  /** Gives the topic a handler that sends to the inbox, unless it has handlers. */
   async notify(topic: string): Done {
     if (this.hasHandlers(topic)) return ok(undefined);
     return this.addHandler(topic, 'post', { url: `${inboxUrl(this.lab.plan)}/t/${topic}` });
@@ -108,20 +111,20 @@ export class AlertActions {
   }
 
   /** Ends the active silences, which would keep a scenario's alerts from arriving. `restoreSilences` undoes that. */
-  async endSilences(isEnded: (silence: SilenceView) => boolean = () => true): Done<void> {
+  async endSilences(shouldEnd: (silence: SilenceView) => boolean = () => true): Done<void> {
     const [name] = this.running;
     if (name === undefined || this.lab.plan.engine.kind === 'path') return ok(undefined);
 
     const active = await this.activeSilences(name);
     if (!active.ok) return active;
 
-    const ended = active.value.filter(isEnded);
+    const ended = active.value.filter(shouldEnd);
     for (const silence of ended) {
       const done = await this.change(name, endSilence(silence.id), `kapacitor silence end ${silence.id}`);
       if (!done.ok) return done;
       if (silence.author !== lessonId) this.suspended.push(silence);
     }
-    return ended.length === 0 ? ok(undefined) : this.awaitSilences((now) => !now.some(isEnded));
+    return ended.length === 0 ? ok(undefined) : this.awaitSilences((stillActive) => !stillActive.some(shouldEnd));
   }
 
   endOwnSilences(): Done<void> {
@@ -180,6 +183,7 @@ export class AlertActions {
     return this.onEachMember((name) => this.change(name, deleteTask(task), `kapacitor delete tasks ${task}`));
   }
 
+  /** The names of the running members. */
   private get running(): readonly string[] {
     return this.lab.store.state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
   }
@@ -210,14 +214,14 @@ export class AlertActions {
   }
 
   /** A topic that the scenario has made goes too, so that none of its alerts is left open. */
-  private removeHandler(topic: string, isKept: boolean): Done<void> {
+  private removeHandler(topic: string, keepsTopic: boolean): Done<void> {
     const [name] = this.running;
     const remove = (request: ChangeRequest, what: string): Done =>
       this.change(name, request, `kapacitor delete ${what}`);
 
     return inOrder([
       () => remove(deleteHandler(topic, lessonId), `topic-handlers ${shellWord(topic)} ${lessonId}`),
-      async () => (isKept ? ok(undefined) : remove(deleteTopic(topic), `topics ${shellWord(topic)}`)),
+      async () => (keepsTopic ? ok(undefined) : remove(deleteTopic(topic), `topics ${shellWord(topic)}`)),
     ]);
   }
 

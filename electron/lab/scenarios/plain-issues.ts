@@ -25,14 +25,20 @@ export const plainIssues: z.core.ParseContext<z.core.$ZodIssue> = {
 
 function limitText(side: string, limit: number | bigint, origin: string): string {
   if (origin === 'number') return `must be ${side} ${limit}`;
-  return limit === 1
-    ? 'must not be empty'
-    : `must have ${side} ${limit} ${origin === 'string' ? 'characters' : 'items'}`;
+  if (limit === 1) return 'must not be empty';
+
+  const unit = origin === 'string' ? 'characters' : 'items';
+  return `must have ${side} ${limit} ${unit}`;
 }
 
+/** Puts the name of the nearest key before the message. */
 export function issueText({ path, message }: Pick<z.core.$ZodIssue, 'path' | 'message'>): string {
+  const beginsWithItsValue = message.startsWith('"');
+  if (beginsWithItsValue) return message;
+
   const key = path.findLast((step) => typeof step === 'string');
-  if (message.startsWith('"')) return message;
   if (key === undefined) return `the file ${message}`;
-  return `${key === path.at(-1) ? '' : 'this item of '}"${key}" ${message}`;
+
+  const isInList = key !== path.at(-1);
+  return isInList ? `this item of "${key}" ${message}` : `"${key}" ${message}`;
 }

@@ -18,11 +18,13 @@ const nothingToDo = Promise.resolve(ok(undefined));
 
 export class ScenarioActions {
   private readonly lab: Lab;
+  /** The members that the scenario has added. */
   private readonly added = new Set<string>();
   /** The names of the series that the scenario has started. The user's own go on. */
   private readonly series = new Set<string>();
   readonly alerts: AlertActions;
-  private redundancy: number | null = null;
+  /** Null until the scenario changes the redundancy. */
+  private redundancyBefore: number | null = null;
   /** What `share-script-handlers` was on each member whose value the scenario has changed. */
   private readonly sharedBefore = new Map<string, boolean>();
 
@@ -36,7 +38,10 @@ export class ScenarioActions {
     if ('heal' in action) return this.heal(action.heal);
     if ('inbox' in action) return lab.faults.inboxFault(action.for ?? null, inboxFaultOf(action.inbox, action.delay));
     if ('incident' in action) return this.setIncident(action.incident);
-    if ('series' in action) return this.setSeries(action.series.name, action.series.text);
+    if ('series' in action) {
+      const { name, text } = action.series;
+      return text === undefined ? this.stopSeries(name) : this.startSeries(name, text);
+    }
 
     if ('crash' in action) return lab.faults.crash(action.crash);
     if ('freeze' in action) return lab.faults.freeze(action.freeze);
@@ -58,7 +63,7 @@ export class ScenarioActions {
     if ('add' in action) return this.add();
     if ('remove' in action) return lab.members.remove(action.remove);
     if ('redundancy' in action) {
-      this.redundancy ??= lab.plan.redundancy;
+      this.redundancyBefore ??= lab.plan.redundancy;
       return lab.config.setOwners({ redundancy: action.redundancy });
     }
     if ('share-script-handlers' in action) return this.shareHandlers(action['share-script-handlers']);
@@ -78,11 +83,16 @@ export class ScenarioActions {
     const steps: (() => Done)[] = [
       () => this.healAll(),
       ...[...this.added].filter(isMember).map((name) => () => this.lab.members.remove(name)),
-      () => (this.redundancy === null ? nothingToDo : this.lab.config.setOwners({ redundancy: this.redundancy })),
+      () => this.restoreRedundancy(),
       () => this.setSharing((name) => this.sharedBefore.get(name)),
       () => this.alerts.putBack(),
     ];
     return inOrder(steps);
+  }
+
+  private restoreRedundancy(): Done {
+    const redundancy = this.redundancyBefore;
+    return redundancy === null ? nothingToDo : this.lab.config.setOwners({ redundancy });
   }
 
   private setIncident({ host, kind }: Extract<LabAction, { incident: unknown }>['incident']): Done {
@@ -98,15 +108,18 @@ export class ScenarioActions {
   }
 
   private async shareHandlers(isOn: boolean): Done {
-    for (const { name } of isOn ? [] : this.lab.store.state.members) {
+    if (isOn) return this.setSharing(() => true);
+
+    for (const { name } of this.lab.store.state.members) {
       const read = await this.lab.config.read(name);
-      if (read.ok && read.value.values[shareTasksPath]?.text === 'true')
-        return failure(
-          'wrong-state',
-          `${name} has share-tasks, which also shares the handlers in scripts; switch it off in Configuration first`,
-        );
+      const sharesTasks = read.ok && read.value.values[shareTasksPath]?.text === 'true';
+      if (!sharesTasks) continue;
+
+      const advice = 'switch it off in Configuration first';
+      return failure('wrong-state', `${name} has share-tasks, which also shares the handlers in scripts; ${advice}`);
     }
-    return this.setSharing(() => isOn);
+
+    return this.setSharing(() => false);
   }
 
   /** Leaves a member alone if `wantedOn` gives undefined for it. */
@@ -155,16 +168,21 @@ export class ScenarioActions {
     for (const { host, incident } of data.hosts) {
       if (incident !== null) steps.push(() => this.lab.faults.incident(host, null));
     }
-    for (const name of this.series) steps.push(() => this.setSeries(name, undefined));
+    for (const name of this.series) steps.push(() => this.stopSeries(name));
     if (!isHealthy) steps.push(() => this.lab.faults.heal());
 
     return inOrder(steps);
   }
 
-  private setSeries(name: string, text: string | undefined): Done {
-    if (text !== undefined) this.series.add(name);
-    else if (this.lab.store.state.series?.some((one) => one.name === name) !== true) return nothingToDo;
-    return this.lab.faults.series({ name, text: text ?? null });
+  private startSeries(name: string, text: string): Done {
+    this.series.add(name);
+    return this.lab.faults.series({ name, text });
+  }
+
+  private stopSeries(name: string): Done {
+    const { series = [] } = this.lab.store.state;
+    const isPlaying = series.some((playing) => playing.name === name);
+    return isPlaying ? this.lab.faults.series({ name, text: null }) : nothingToDo;
   }
 
   private resumeData(): Done {
@@ -181,6 +199,7 @@ export class ScenarioActions {
     return links.length === 0 ? nothingToDo : this.lab.faults.linkFault(links, null);
   }
 
+  /** Cuts the links between these members and all others. */
   private split(side: readonly string[]): Done {
     const rest = this.lab.store.state.members.map(({ name }) => name).filter((name) => !side.includes(name));
     return this.cut(side.flatMap((name) => rest.map((other) => [name, other])));

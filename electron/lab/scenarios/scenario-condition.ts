@@ -45,12 +45,8 @@ export function unmet(condition: Condition, world: World): string | null {
       const b = named(condition.members[1]);
       return whyNotDeclaredDead(a, b, state) ?? whyNotDeclaredDead(b, a, state);
     }
-    case 'owners': {
-      if (condition.count === undefined)
-        return names.first === undefined ? (changingOwners(state.members) ?? 'no member has listed this topic') : null;
-      const count = state.topics.find(({ topic }) => topic === world.topic)?.owners.length ?? 0;
-      return count === condition.count ? null : `${world.topic} has ${count}`;
-    }
+    case 'owners':
+      return whyNotOwned(condition.count, world);
     case 'level':
     case 'published':
     case 'held':
@@ -67,6 +63,17 @@ export function unmet(condition: Condition, world: World): string | null {
   }
 }
 
+/** Without a `wanted` count, it is enough that the owners are known. */
+function whyNotOwned(wanted: number | undefined, { state, names, topic }: World): string | null {
+  if (wanted === undefined) {
+    if (names.first !== undefined) return null;
+    return changingOwners(state.members) ?? 'no member has listed this topic';
+  }
+
+  const count = state.topics.find((listed) => listed.topic === topic)?.owners.length ?? 0;
+  return count === wanted ? null : `${topic} has ${count}`;
+}
+
 type AlertCondition = Extract<Condition, { event: string }>;
 
 /** Adds what keeps the alert from being raised. An alert's ID usually begins with its task's name. */
@@ -81,11 +88,13 @@ function alertUnmet(condition: AlertCondition, world: World): string | null {
   const account = newestAccount(condition, world);
   if (account === undefined) return `no alert ${condition.event} ${condition.level} so far`;
 
+  // Twins are the records of the same event from different members.
   const { twins, fate } = account;
   if (condition.is === 'held') return fate === 'held' ? null : 'nothing has held the alert back';
 
   const obstacle = obstacleOf(world.state, account);
-  if (fate === 'held' && (condition.is !== 'delivered' || condition.by.length > 0)) return obstacle;
+  const expectsNoDelivery = condition.is === 'delivered' && condition.by.length === 0;
+  if (fate === 'held' && !expectsNoDelivery) return obstacle;
 
   switch (condition.is) {
     case 'published':
@@ -216,6 +225,7 @@ function whyNotDelivered(
   obstacle: string,
 ): string | null {
   const running = state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
+  // `by` is `everyone`, `one`, or a list of members.
   const wanted = typeof by === 'string' ? running : by.map((name) => fillNames(name, names));
   const counted = records.flatMap(({ deliveries }) => deliveries);
 

@@ -71,13 +71,7 @@ export class ScenarioLibrary {
     const texts = [...readOwnScenarios(this.labDir)];
     this.opened = new Map(texts.map(([name, text]) => [name, text.ok ? readScenario(name, text.value) : text]));
 
-    const opened = [...this.opened].map(([name, read]): ScenarioSummary => ({
-      ...(read.ok
-        ? summary(read.value)
-        : { name, title: name, description: read.error, steps: 0, aboutMs: 0, last: null }),
-      isOwn: true,
-    }));
-
+    const opened = [...this.opened].map(([name, read]) => ownSummary(name, read));
     const bundled = this.bundled.filter(({ name }) => !this.opened.has(name)).map(summary);
     const value = [...opened, ...bundled].map((one) => ({
       ...one,
@@ -85,4 +79,10 @@ export class ScenarioLibrary {
     }));
     this.lab.store.change({ part: 'scenarios', value });
   }
+}
+
+/** A scenario that can't be read is listed too, with the reason as its description. */
+function ownSummary(name: string, read: Result<Scenario, string>): ScenarioSummary {
+  if (read.ok) return { ...summary(read.value), isOwn: true };
+  return { name, title: name, description: read.error, steps: 0, aboutMs: 0, last: null, isOwn: true };
 }

@@ -127,25 +127,15 @@ export function beginScenario(scenario: Scenario, moment: Moment): Played {
   return beginStep(machine, [], moment);
 }
 
+/** Feeds one input to the machine. */
 export function playScenario(before: ScenarioMachine, input: ScenarioInput, moment: Moment): Played {
   // Right after the lab starts, the topic's owners are not known yet, so check again on each input.
   const names = before.names.first === undefined ? namesOf(before.scenario.topic, moment.state) : before.names;
   const machine = names === before.names ? before : withWords({ ...before, names }, moment);
 
   switch (input.kind) {
-    case 'look': {
-      const { end, wasTouched, changes } = machine;
-      if (end !== null)
-        return withoutAction({
-          ...machine,
-          wasTouched: wasTouched || isTouched(end.scene, sceneOf(moment.state, changes)),
-        });
-
-      const seen = withStudentChanges(machine, moment);
-      // What a step has given up waiting for may still happen.
-      const isOpen = seen.phase === 'waiting' || (seen.phase === 'failed' && 'wait' in (seen.items[seen.item] ?? {}));
-      return isOpen && seen.pausedAt === null ? checkCondition(seen, moment) : withoutAction(seen);
-    }
+    case 'look':
+      return look(machine, moment);
     case 'slept': {
       const since = machine.since + (machine.pausedAt === null ? input.ms : 0);
       return withoutAction({ ...machine, since, sleptMs: machine.sleptMs + input.ms });
@@ -164,6 +154,22 @@ export function playScenario(before: ScenarioMachine, input: ScenarioInput, mome
     case 'pause':
       return pause(machine, input.paused, moment);
   }
+}
+
+/** In a completed step, notes whether the lab has been changed. Otherwise checks what the step waits for. */
+function look(before: ScenarioMachine, moment: Moment): Played {
+  if (before.end !== null) {
+    const isTouchedNow = isTouched(before.end.scene, sceneOf(moment.state, before.changes));
+    return withoutAction({ ...before, wasTouched: before.wasTouched || isTouchedNow });
+  }
+
+  const machine = withStudentChanges(before, moment);
+  const item = machine.items[machine.item];
+
+  // What a step has given up waiting for may still happen.
+  const hasGivenUp = machine.phase === 'failed' && item !== undefined && 'wait' in item;
+  const isWaiting = machine.phase === 'waiting' || hasGivenUp;
+  return isWaiting && machine.pausedAt === null ? checkCondition(machine, moment) : withoutAction(machine);
 }
 
 /** Adds to the expected state what the step asks the student to do, so that it doesn't count as a disturbance. */
@@ -190,7 +196,9 @@ function next(machine: ScenarioMachine, moment: Moment): Played {
 
   // The first step does its own setup, so going back to it restores the state that it led to.
   const earlier = [...machine.earlier, { scene: machine.scene ?? scene, names: machine.names }];
-  const restoring = needsRestoring ? (undoChanges(scene, now.scene) ?? rebuildScene(scene, now.scene)) : [];
+
+  let restoring: readonly Item[] = [];
+  if (needsRestoring) restoring = undoChanges(scene, now.scene) ?? rebuildScene(scene, now.scene);
   return beginStep({ ...machine, step: step + 1, skipped, scene, names, earlier }, restoring, moment);
 }
 
@@ -281,7 +289,9 @@ function startItem(machine: ScenarioMachine, index: number, moment: Moment): Pla
     return withoutAction(withWords({ ...entered, phase: 'fulfilled', end }, moment));
   }
 
-  if (!('wait' in item) && machine.names.first === undefined && namesAnOwner(item)) {
+  // An item that names an owner gets a wait before it, for as long as the owners are unknown.
+  const lacksOwners = machine.names.first === undefined && namesAnOwner(item);
+  if (lacksOwners && !('wait' in item)) {
     const says = `the owners of ${machine.scenario.topic} to be known`;
     const items = machine.items.toSpliced(index, 0, { wait: { is: 'owners' }, limit: ownersLimitMs, says });
     const restoring = index < machine.restoring ? machine.restoring + 1 : machine.restoring;

@@ -40,13 +40,14 @@ export class ScenarioPlayer {
   readonly library: ScenarioLibrary;
   private readonly lab: Lab;
   private playing: Playing | null = null;
+  /** The progress that was last published, as JSON. */
   private shown = '';
 
   constructor(lab: Lab, scenarios: readonly Scenario[]) {
     this.lab = lab;
     this.library = new ScenarioLibrary(lab, scenarios);
 
-    lab.beforeStop = () => this.playing && this.leaveBeforeStop(this.playing);
+    lab.beforeStop = () => (this.playing === null ? null : this.leaveBeforeStop(this.playing));
     lab.store.watch(({ lab: { status, plan } }) => {
       if (status !== 'running' && this.playing !== null) this.end();
       this.library.followFolder(plan.dir);
@@ -221,7 +222,9 @@ export class ScenarioPlayer {
   private show(): void {
     const value = this.playing === null ? null : scenarioRun(this.playing.machine, this.lab.store.state);
     const text = JSON.stringify(value);
-    if (text === this.shown || (value === null && this.lab.store.state.scenario === null)) return;
+    const isStillIdle = value === null && this.lab.store.state.scenario === null;
+    if (text === this.shown || isStillIdle) return;
+
     this.shown = text;
     this.lab.store.change({ part: 'scenario', value });
   }

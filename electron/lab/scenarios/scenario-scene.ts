@@ -65,9 +65,7 @@ export function sceneOf(state: HostState, { tasks, silences, series, sharing }: 
       process === 'crashed' || process === 'frozen' || process === 'stopped' ? [{ name, process }] : [],
     ),
     links,
-    inbox: faults.flatMap(({ kind, members: [member], delayMs }) =>
-      inboxModes.filter((mode) => kind === `inbox-${mode}`).map((inbox) => ({ inbox, for: member, delay: delayMs })),
-    ),
+    inbox: faults.flatMap(inboxItems),
     memberFaults: faults.flatMap(memberFaultItems),
     isDataPaused: isPaused(data),
     incidents: data.hosts.flatMap(({ host, incident }) => (isIncident(incident) ? [{ host, kind: incident }] : [])),
@@ -82,6 +80,13 @@ export function sceneOf(state: HostState, { tasks, silences, series, sharing }: 
   };
 }
 
+/** The item that causes this fault again. Empty if it is no fault of the inbox. */
+function inboxItems({ kind, members: [member], delayMs }: ActiveFault): Scene['inbox'] {
+  const mode = inboxModes.find((candidate) => kind === `inbox-${candidate}`);
+  return mode === undefined ? [] : [{ inbox: mode, for: member, delay: delayMs }];
+}
+
+/** The item that causes this fault again. Empty if it is no fault of a member's clock or data. */
 function memberFaultItems({ kind, members: [member = ''], aheadMs = 0 }: ActiveFault): Scene['memberFaults'] {
   if (kind === 'no-data') return [{ 'no-data': member }];
   if (kind !== 'clock') return [];
@@ -116,30 +121,56 @@ export const differ = (a: unknown, b: unknown): boolean => JSON.stringify(a) !==
  * do that. Returns the `expected` scene with those parts of `now` that the step has asked for.
  */
 export function withAsked(expected: Scene, now: Scene, items: readonly ScenarioItem[]): Scene {
+  const asked = whatIsAsked(items);
+  const downEntries = (scene: Scene, name: string) => scene.down.filter((member) => member.name === name);
+
+  // A student who is asked to heal may bring a member back, but not take one down.
+  const down = now.members.flatMap((name) => {
+    const isHealed = asked.healing && downEntries(now, name).length === 0;
+    const isAskedFor = asked.members.includes(name) || isHealed;
+    return isAskedFor ? downEntries(now, name) : downEntries(expected, name);
+  });
+
+  const areLinksHealed = asked.healing && now.links.length === 0;
+  return {
+    ...expected,
+    down,
+    links: asked.links || areLinksHealed ? now.links : expected.links,
+    incidents: asked.incident ? now.incidents : expected.incidents,
+  };
+}
+
+/** What a step leaves to the student. */
+interface Asked {
+  /** The members to take down or bring back: the step waits for them, and none of its actions names them. */
+  readonly members: readonly string[];
+  /** To cut links: the step waits for what the others think of such a member. */
+  readonly links: boolean;
+  /** To heal the lab: the step does nothing, and waits until the members agree. */
+  readonly healing: boolean;
+  /** To begin or end an incident: the step does nothing, and waits for an alert. */
+  readonly incident: boolean;
+}
+
+function whatIsAsked(items: readonly ScenarioItem[]): Asked {
   const waits = items.flatMap((item) => ('wait' in item ? item.wait : []));
   const actions = items.filter((item) => !('wait' in item || 'expect' in item));
   const onlyWaits = actions.length === 0;
 
-  // The student is asked to change the members that the step waits for, and that none of its actions names.
-  const actionsJson = JSON.stringify(actions);
-  const askedMembers = waits.flatMap(awaitedMembers).filter((name) => !actionsJson.includes(`"${name}"`));
-  const asksToHeal = onlyWaits && waits.some(({ is }) => is === 'members-agree');
-  const asksForLinks =
-    askedMembers.length > 0 && waits.some(({ is }) => is === 'seen' || is === 'split-off' || is === 'apart');
-  const asksForIncident = onlyWaits && waits.some((wait) => 'event' in wait);
-
-  const down = now.members.flatMap((name) => {
-    const isUp = !now.down.some((member) => member.name === name);
-    const mayHaveChanged = askedMembers.includes(name) || (asksToHeal && isUp);
-    return (mayHaveChanged ? now : expected).down.filter((member) => member.name === name);
-  });
+  const members = waits.flatMap(awaitedMembers).filter((name) => !actions.some((action) => namesMember(action, name)));
+  const waitsForViews = waits.some(({ is }) => is === 'seen' || is === 'split-off' || is === 'apart');
 
   return {
-    ...expected,
-    down,
-    links: asksForLinks || (asksToHeal && now.links.length === 0) ? now.links : expected.links,
-    incidents: asksForIncident ? now.incidents : expected.incidents,
+    members,
+    links: members.length > 0 && waitsForViews,
+    healing: onlyWaits && waits.some(({ is }) => is === 'members-agree'),
+    incident: onlyWaits && waits.some((wait) => 'event' in wait),
   };
+}
+
+/** Each kind of action has its members under another key, so all its values are searched. */
+function namesMember(action: ScenarioItem, name: string): boolean {
+  return JSON.stringify(action).includes(`"${name}"`);
 }
 
 /** The members whose process or links must change for the condition to be met. */

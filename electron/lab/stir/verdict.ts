@@ -53,6 +53,7 @@ export function judgeStir(record: StirRecord): StirVerdict {
     .filter(({ topic }) => topic === stirTopic)
     .map(({ member, at, ...event }) => toDelivery(changes, member ?? '', at - record.startedAt, event));
 
+  // The judge must hear of deliveries and observations in the order in which they have happened.
   const events = [
     ...accepted.map((delivery) => ({ atMs: delivery.atMs, replay: () => judge.onDelivery(delivery) })),
     ...record.noticed.map((noticed) => {
@@ -117,6 +118,7 @@ function overloadsOf({ noticed, startedAt }: StirRecord): readonly Fault[] {
   });
 }
 
+/** The judge knows a change of level by its number, which it reads from the message. */
 function toDelivery(
   changes: Changes,
   member: string,
@@ -128,6 +130,7 @@ function toDelivery(
   return { atMs, member, handler, event: { topic, id, timeNs, level, message } };
 }
 
+/** Passes one observation to the judge, with the attempt or the stored event that it stands for. */
 function observe(
   judge: ReceiverJudge,
   { changes, faults }: { readonly changes: Changes; readonly faults: readonly Fault[] },

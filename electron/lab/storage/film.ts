@@ -45,7 +45,11 @@ export function followFilm(
   const pending: string[] = [];
   let isRead = false;
   let isFollowed = true;
-  const add = (line: string): void => (isRead ? listener(line) : void pending.push(line));
+
+  const add = (line: string): void => {
+    if (isRead) listener(line);
+    else pending.push(line);
+  };
 
   const onJournal = (line: string): void => {
     const part = filmPart(line);
@@ -53,6 +57,8 @@ export function followFilm(
   };
 
   const onLog = (line: LogLine): void => add(logEntry(line));
+
+  // The marks `past` and `now` enclose what was read from the files.
   listener(filmLine({ at: Date.now(), kind: 'past' }));
   const earliest = Date.now() - filmMs;
   const span = { since: Math.max(earliest, since ?? earliest), contextSince: earliest };
@@ -139,6 +145,7 @@ async function readJournalTail(parts: readonly (OpenedFile | null)[], span: Film
   let isBeforeFilm = false;
   let hasState = false;
 
+  // The callback returns whether to go on to the line before.
   await eachLineFromEnd(parts, (line) => {
     if (hasState && routine.test(line)) return true;
 

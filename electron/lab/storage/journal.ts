@@ -88,10 +88,16 @@ export class Journal {
     const now = Date.now();
     const second = Math.floor(now / 1_000);
     if (this.aboutAlerts.second !== second) this.aboutAlerts = { second, count: 0 };
-    const start = `{"at":${now},"kind":"observation","member":`;
-    const lines = noticed
-      .filter(({ observation }) => !isEventObservation(observation) || ++this.aboutAlerts.count <= alertLinesPerSecond)
-      .map(({ member, text }) => `${start}${JSON.stringify(member)},"observation":${text}}\n`);
+
+    const lines: string[] = [];
+    for (const { member, observation, text } of noticed) {
+      if (isEventObservation(observation)) {
+        this.aboutAlerts.count += 1;
+        if (this.aboutAlerts.count > alertLinesPerSecond) continue;
+      }
+      lines.push(`{"at":${now},"kind":"observation","member":${JSON.stringify(member)},"observation":${text}}\n`);
+    }
+
     if (lines.length > 0) this.append(lines);
   }
 
@@ -123,7 +129,10 @@ export class Journal {
   private append(lines: readonly string[]): void {
     const text = lines.join('');
     this.untilState -= text.length;
-    this.file.append(text, () => (this.written = null));
+
+    // A new file needs a complete state before its first change.
+    const onNewFile = () => (this.written = null);
+    this.file.append(text, onNewFile);
     for (const line of lines) this.options.onLine(line);
   }
 

@@ -11,15 +11,15 @@ import { allMembers, carriesOn, type MemberFacts } from './members.ts';
 import { emptyFacts } from '../gossip-facts.ts';
 import { counted, listed, numberOf } from './words.ts';
 
-const deeds = { crash: 'crashed', freeze: 'froze', stop: 'stopped', 'no-data': 'cut off the data of' } as const;
+const verbs = { crash: 'crashed', freeze: 'froze', stop: 'stopped', 'no-data': 'cut off the data of' } as const;
 
 /** One sentence for each kind of fault. */
 export function ownFaults(host: HostState): readonly string[] {
   const members = allMembers(host);
   return [
-    ...Object.entries(deeds).flatMap(([kind, deed]) => {
+    ...Object.entries(verbs).flatMap(([kind, verb]) => {
       const names = host.faults.flatMap((fault) => (fault.kind === kind ? fault.members : []));
-      return names.length === 0 ? [] : `You ${deed} ${listed(names.sort())}.`;
+      return names.length === 0 ? [] : `You ${verb} ${listed(names.sort())}.`;
     }),
     ...(isPaused(host.data) ? ['The sample data is paused.'] : []),
     ...inboxFaults(host).map((fault) => inboxSentence(fault, fault.member)),
