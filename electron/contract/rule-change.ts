@@ -128,6 +128,8 @@ const memberOutcome = z.object({
   result: z.enum(['done', 'refused', 'unknown']),
   /** The server's error, or what was done. */
   text: z.string(),
+  /** True if the task is new on this member, and has started. */
+  isNewlyStarted: z.boolean().optional(),
   ms: z.number(),
 });
 
@@ -192,9 +194,6 @@ const ruleOutcome = unfinishedChange.extend({
   force: ruleIntent.nullable(),
   undo: ruleIntent.nullable(),
 });
-
-/** The `text` for a member on which a new task has started. */
-export const definedAndEnabled = 'Saved and enabled';
 
 /** What the user is told if a change was made, and its record could not be written. The cause follows. */
 export const notRecorded = 'This change was not recorded on your computer.';

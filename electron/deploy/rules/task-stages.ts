@@ -5,7 +5,7 @@ import { getTask } from '../../../member/api/routes/tasks.ts';
 import { declaresDatabases } from '../../../member/base/dbrp-statement.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { defineWords } from '../../contract/kapacitor-command.ts';
-import { definedAndEnabled, type RuleFailure, type RuleTargets } from '../../contract/rule-change.ts';
+import type { RuleFailure, RuleTargets } from '../../contract/rule-change.ts';
 import { isBeyondPatch } from '../../contract/task-requests.ts';
 import { nameOfStep, type Step } from '../change.ts';
 import { isSameDefinition, isTask } from '../definition.ts';
@@ -70,6 +70,8 @@ export interface MemberWrite {
   readonly member: string;
   /** For each request, the commands that do the same. */
   readonly commands: readonly StageCommand['words'][];
+  /** True if it defines a new task, and starts it. */
+  readonly startsNewTask?: boolean;
   /** Returns what it has done, such as `Saved`. */
   readonly send: (api: ApiClient) => Promise<Result<string, WriteFailure>>;
 }
@@ -159,7 +161,7 @@ export async function planEdit(
   if (!step.ok) return step;
 
   const isEnabled = wanted.status === 'enabled';
-  const started = had === null ? definedAndEnabled : 'Saved and reloaded';
+  const started = had === null ? 'Saved and enabled' : 'Saved and reloaded';
   const text = isEnabled ? started : 'Saved';
 
   const send = async (api: ApiClient): Promise<Result<string, WriteFailure>> => {
@@ -185,7 +187,7 @@ export async function planEdit(
     const state = had === null ? 'the task is stored, but does not run' : 'the old task could not be restored';
     return err({ message: `${message}; ${state}`, isRefused: false });
   };
-  return ok({ ...stepWrite(member, [step.value]), send });
+  return ok({ ...stepWrite(member, [step.value]), send, startsNewTask: isEnabled && had === null });
 }
 
 /** Notes in an edit whether it can be one request. A member is asked only if the alternative is to delete the task. */
@@ -247,14 +249,14 @@ export function taskStage({ targets, writes, done, onRefused, isFirstPart = fals
       const { api, clock } = run.cluster;
       const startMs = clock.now();
 
-      const sending = writes.map(async ({ member, send }) => {
+      const sending = writes.map(async ({ member, send, startsNewTask = false }) => {
         const unread = run.unverified.find((failure) => failure.member === member);
         const sent = unread === undefined ? await send(api(member)) : refusal(unread.message);
-        return { member, sent, ms: clock.now() - startMs };
+        return { member, sent, startsNewTask, ms: clock.now() - startMs };
       });
       const outcomes = await Promise.all(sending);
 
-      for (const { member, sent, ms } of outcomes) {
+      for (const { member, sent, startsNewTask, ms } of outcomes) {
         if (!sent.ok)
           run.members.push({
             member,
@@ -262,7 +264,8 @@ export function taskStage({ targets, writes, done, onRefused, isFirstPart = fals
             text: sent.error.message,
             ms,
           });
-        else if (!isFirstPart) run.members.push({ member, result: 'done', text: sent.value, ms });
+        else if (!isFirstPart)
+          run.members.push({ member, result: 'done', text: sent.value, isNewlyStarted: startsNewTask, ms });
       }
 
       if (outcomes.every(({ sent }) => !sent.ok && sent.error.isRefused)) await onRefused?.(run);

@@ -4,7 +4,6 @@
  */
 import { Check, CircleX } from 'lucide-react';
 import {
-  definedAndEnabled,
   type IntentOf,
   type MemberOutcome,
   type RuleFailure,
@@ -160,7 +159,7 @@ class TaskSave {
 /** `sharing` is given for a shared task. */
 function showSaved(id: string, outcomes: MemberOutcomes, sharing: TaskSharing | null, text: string | undefined): void {
   const [writer = ''] = outcomes.keys();
-  const isEnabled = [...outcomes.values()].every((outcome) => outcome.text === definedAndEnabled);
+  const isEnabled = [...outcomes.values()].every((outcome) => outcome.isNewlyStarted === true);
   const place = sharing?.placeOf(writer) ?? (outcomes.size === 1 ? writer : `${inWords(outcomes.size)} members`);
 
   showNote({
