@@ -36,7 +36,7 @@ export function readPage({ view, open, history, startedMs, isEdited }: PageInput
 
   const rows = claims.map((claim) => {
     const { name, level = 'OK', value, sinceMs } = claim;
-    const words = rowWords(claim, view);
+    const words = rowWords(claim, view, view.toMs);
     return { name, level, value, sinceMs, text: (words.strong ?? '') + words.text };
   });
   return { headline: `${title} ${text}`, rows };

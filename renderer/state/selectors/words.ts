@@ -80,6 +80,13 @@ export function dayAndTime(at: number, now: number, digits = 0): string {
   return dayName(at, now) === 'Today' ? clock(at, digits) : `${dateText(at, now)}, ${clock(at, digits)}`;
 }
 
+const halfDayMs = 43_200_000;
+
+/** When something has begun. It has a date only if the time alone could be misread. */
+export function startTime(at: number, now: number): string {
+  return now - at < halfDayMs ? hourMinute(at) : dayAndTime(at, now);
+}
+
 /** Formats a day as `Today`, `Yesterday`, `14 Mar` or `14 Mar 2024`. */
 export function dayName(at: number, now: number): string {
   const dayMs = 86_400_000;

@@ -11,7 +11,7 @@ import { openSearch, openTopic } from '../../../shared/app/session.ts';
 import { handlerIcon } from '../../../shared/icons/handler-icons.ts';
 import { startOf } from '../../../shared/rule-view/record.ts';
 import { useChanges } from '../../../shared/rule-view/use-record.ts';
-import { capital, coarseAge, counted, dayAndTime, hourMinute, listed } from '../../../state/selectors/words.ts';
+import { capital, coarseAge, counted, hourMinute, listed, startTime } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { wallNow } from '../../../ui/clock.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
@@ -100,8 +100,7 @@ function ReceiversLink({ row, sending }: { readonly row: HealthRow; readonly sen
   );
 }
 
-const dayMs = 86_400_000;
-const sinceText = (at: number): string => (wallNow() - at < dayMs / 2 ? hourMinute(at) : dayAndTime(at, wallNow()));
+const sinceText = (at: number): string => startTime(at, wallNow());
 
 function receiversText(receivers: readonly TaskReceiver[]): string {
   const titles = [...new Set(receivers.map(({ title }) => title))];

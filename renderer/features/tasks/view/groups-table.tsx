@@ -6,6 +6,7 @@ import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { spanWords, valueWords } from '../../../shared/rule-view/view-words.ts';
 import { figure } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
+import { wallNow } from '../../../ui/clock.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { rowWords } from './row-words.ts';
@@ -98,7 +99,7 @@ function Cells({ row, view }: { readonly row: Claim } & Pick<GroupsTableProps, '
   const { name, level, value, verdict } = row;
   // A replay that differs must not speak for the members' alert.
   const group = verdict === 'differs' && level !== undefined ? undefined : row.group;
-  const words = rowWords(row, view);
+  const words = rowWords(row, view, wallNow());
   const [first, ...rest] = name.split(' ');
   const age = group?.isOld === true && view !== undefined ? `${spanWords(view.toMs - group.atMs)} old. ` : '';
 

@@ -5,7 +5,7 @@ import type { Cause } from '../../../shared/rule-view/causes.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { changeWords, otherSpellWords } from '../../../shared/rule-view/effect-words.ts';
 import { levelWords, spanWords, thresholdWords, valueWords } from '../../../shared/rule-view/view-words.ts';
-import { capital, counted, hourMinute } from '../../../state/selectors/words.ts';
+import { capital, counted, hourMinute, startTime } from '../../../state/selectors/words.ts';
 
 /** A row's remark: `strong` in the colour of `level`, and then `text`. */
 export interface RowWords {
@@ -16,10 +16,10 @@ export interface RowWords {
 
 export const sideOf = (isAbove: boolean): string => (isAbove ? 'above' : 'below');
 
-export function rowWords(claim: Claim, view: RuleView | undefined): RowWords {
+export function rowWords(claim: Claim, view: RuleView | undefined, nowMs: number): RowWords {
   const { group, level, verdict, cause, alertCount, sharers } = claim;
-  if (verdict === 'differs' && cause !== undefined) return differingWords(claim, cause);
-  if (view === undefined || group === undefined) return { ...sinceWords(claim), text: '' };
+  if (verdict === 'differs' && cause !== undefined) return differingWords(claim, cause, nowMs);
+  if (view === undefined || group === undefined) return { ...sinceWords(claim, nowMs), text: '' };
   if (group.change !== null && cause === undefined) return draftWords(group.change);
 
   const words = level === undefined ? calmWords(group, view) : raisedWords(claim, group, view);
@@ -31,14 +31,14 @@ export function rowWords(claim: Claim, view: RuleView | undefined): RowWords {
 }
 
 /** The members' level, and why the replay has another one. */
-function differingWords(claim: Claim, cause: Cause): RowWords {
+function differingWords(claim: Claim, cause: Cause, nowMs: number): RowWords {
   const { group, tested, value, mayBeInOpenAlert } = claim;
   const strong = mayBeInOpenAlert === true ? 'May be part of an open alert' : 'OK on the members';
   const withValue = tested === undefined ? '' : `, with ${valueWords(tested)}`;
 
   const field = value === null ? null : (group?.field ?? null);
   const shown = field === null ? '' : `; this row shows ${field}`;
-  return { strong, ...sinceWords(claim), text: `${withValue}; ${causeWords(cause)}${shown}` };
+  return { strong, ...sinceWords(claim, nowMs), text: `${withValue}; ${causeWords(cause)}${shown}` };
 }
 
 /** What the draft changes for the group. */
@@ -48,8 +48,8 @@ function draftWords(change: ViewChange): RowWords {
   return { strong: capital(changeWords(change)), ...(kind === 'gained' && { level: spell.level }), text };
 }
 
-function sinceWords({ level, sinceMs }: Claim): Omit<RowWords, 'text'> | undefined {
-  return level && { strong: `${capital(levelWords[level])} since ${hourMinute(sinceMs)}`, level };
+function sinceWords({ level, sinceMs }: Claim, nowMs: number): Omit<RowWords, 'text'> | undefined {
+  return level && { strong: `${capital(levelWords[level])} since ${startTime(sinceMs, nowMs)}`, level };
 }
 
 /** For a deadman, as in `silent for 48 s`. Null if the group sends, or the rule is no deadman. */
@@ -81,7 +81,7 @@ function distanceWords(group: ViewGroup, standing: Extract<Standing, { distance:
 
 function raisedWords(claim: Claim, group: ViewGroup, view: RuleView): RowWords {
   const { standing, field, reset } = group;
-  const since = sinceWords(claim);
+  const since = sinceWords(claim, view.toMs);
   const held = reset === null ? '' : `, held by ${reset}`;
   const byField = field === null ? '' : `, by ${field}`;
   if (standing.kind === 'unknown' || standing.kind === 'state') return { ...since, text: byField + held };

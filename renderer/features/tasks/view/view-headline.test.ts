@@ -42,7 +42,7 @@ function page(script, { open = [], changes = [], startedMs = 0, isUnseen, ...mor
   const { title, text } = viewHeadline({ view, claims, record, source: 'the lab', isLive: true, edit, isUnseen });
 
   const rows = claims.map((claim) => {
-    const words = rowWords(claim, view);
+    const words = rowWords(claim, view, view.toMs);
     return `${claim.name}: ${words.strong ?? ''}${words.text}`;
   });
   return { headline: `${title} ${text}`.replace(/ +/g, ' ').trim(), rows, remarks: view.remarks };
@@ -219,4 +219,11 @@ test('the steps that a deadman adds are in its line', () => {
     'deadman’s derivative 2',
     'alert 2',
   ]);
+});
+
+test('an alert that is days old has its date', () => {
+  const { headline, rows } = page(from + alert(), { open: [firing('c', { sinceMs: minute(-4 * 24 * 60) })] });
+
+  expect(rows.find((row) => row.startsWith('c:'))).toMatch(/^c: Critical since 31 Dec 2026, 14:00/);
+  expect(headline).toMatch(/c is critical since 31 Dec 2026, 14:00/);
 });

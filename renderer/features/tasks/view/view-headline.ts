@@ -13,7 +13,7 @@ import {
   valueWords,
   type Headline,
 } from '../../../shared/rule-view/view-words.ts';
-import { counted, figure, hourMinute, listed } from '../../../state/selectors/words.ts';
+import { counted, figure, hourMinute, listed, startTime } from '../../../state/selectors/words.ts';
 import { countWords, holdWords, isPlainDeadman, sideOf, silenceWords } from './row-words.ts';
 import { lastRecordedFiring } from './selected-row.ts';
 
@@ -111,7 +111,7 @@ function firstFiringWords(claim: Claim, view: RuleView, hasRecord: boolean): str
     return typeof value === 'number' ? `${would}, ${withField}at ${valueWords(value)}.` : `${would}.`;
   }
 
-  const since = `${name} is ${levelWords[level]} since ${hourMinute(sinceMs)}`;
+  const since = `${name} is ${levelWords[level]} since ${startTime(sinceMs, view.toMs)}`;
   if (group === undefined || verdict === 'differs') return `${since}.`;
 
   if (silence !== null) return `${name} has been ${silence}.`;
