@@ -99,6 +99,7 @@ function Content(): ReactElement {
   const status = useWorld((world) => world.host?.lab.status ?? null);
   const since = useWorld((world) => world.connectionSince);
   const isPast = useIsPast();
+  // The host has not sent its first state yet.
   if (status === null) return <Connecting since={since} />;
 
   return (
@@ -112,8 +113,8 @@ const frameRows = 'var(--kl-h-title) minmax(0, 1fr) var(--kl-h-status)';
 
 /** Arranges the window's parts, or shows the presentation in their place. */
 function Layout({ isLabRunning }: { readonly isLabRunning: boolean }): ReactElement {
-  const isListShown = useSession((state) => state.isListShown);
-  const isLabOpen = isLabRunning && !isListShown;
+  const isOnHome = useSession((state) => state.isListShown);
+  const isLabOpen = isLabRunning && !isOnHome;
   const isPast = useIsPast();
   const isPresenting = useSession((state) => state.isPresenting) && isLabOpen && !isPast;
   const { isNarrow } = useFrame();
@@ -122,6 +123,7 @@ function Layout({ isLabRunning }: { readonly isLabRunning: boolean }): ReactElem
   useDesktopMenu();
   useDemonstratedTopic();
   useRest();
+
   if (isPresenting) {
     return (
       <>
@@ -169,9 +171,9 @@ function Layout({ isLabRunning }: { readonly isLabRunning: boolean }): ReactElem
 
 /** What fills the window while it shows no running lab or connection. */
 function OutsideLab(): ReactElement {
-  const isListShown = useSession((state) => state.isListShown);
-  const isResting = useHost(({ lab }) => lab.status === 'planned' || lab.status === 'stopped');
-  return isListShown || isResting ? <HomeScreen /> : <StartingScreen />;
+  const isOnHome = useSession((state) => state.isListShown);
+  const isStopped = useHost(({ lab }) => lab.status === 'planned' || lab.status === 'stopped');
+  return isOnHome || isStopped ? <HomeScreen /> : <StartingScreen />;
 }
 
 /** Shown while connecting. After ten seconds, it explains what the app is waiting for. */

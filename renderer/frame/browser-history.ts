@@ -5,6 +5,7 @@
 import type { ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import { session, type Session } from '../shared/app/session.ts';
 
+/** What a history entry remembers. `isListShown` means Home, and `cluster` is empty until the first one opens. */
 type Place = Pick<Session, 'cluster' | 'isListShown' | 'screen' | 'isPresenting'>;
 
 const placeOf = ({ cluster, isListShown, screen, isPresenting }: Session): Place => ({
@@ -24,6 +25,7 @@ export function followBrowserHistory(
   page: Pick<Window, 'history' | 'addEventListener' | 'removeEventListener'>,
   tabs: Pick<ClusterTabs, 'open'>,
 ): () => void {
+  // True while this file applies a history entry, which must not add a new one.
   let isReturning = false;
   page.history.replaceState(placeOf(session.getState()), '');
 
@@ -33,7 +35,7 @@ export function followBrowserHistory(
     const hasMoved = !isSameScreen || now.isPresenting !== before.isPresenting;
     if (isReturning || !hasMoved) return;
 
-    // These two add no history entry. The app opens its first cluster by itself.
+    // Leaving a presentation adds no history entry. Nor does the first cluster, which the app opens by itself.
     const hasLeftPresenter = isSameScreen && !now.isPresenting;
     const isFirstCluster = before.cluster === '';
 

@@ -25,6 +25,7 @@ export function ConfirmDialog(): ReactElement | null {
   const memberCount = useStore(host, (state) => state.host?.members.length);
   if (asked === null) return null;
 
+  // `mates` get no request, but may be in a cluster with a member that does.
   const { cluster, isProduction, changes, mates: alsoChanged } = asked;
   const canConfirm = !isProduction || typed === cluster;
 
@@ -35,7 +36,7 @@ export function ConfirmDialog(): ReactElement | null {
 
   const members = [...new Set(changes.map(({ member }) => member))];
 
-  // The review reads from the tab that is shown.
+  // A change that `saves` a rule gets a review. That reads from the tab that is shown, so other clusters get none.
   const saving = shownCluster === cluster ? changes.filter(({ saves }) => saves !== undefined) : [];
   const edit = saving[0]?.saves;
   const savingMembers = [...new Set(saving.map(({ member }) => member))];

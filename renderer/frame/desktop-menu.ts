@@ -19,8 +19,10 @@ const openPalette: MenuEntry = {
 };
 const openFolderEntry: MenuEntry = { id: 'folder.open', title: 'Open folder', run: () => chooseFolder('open') };
 
-/** The menu has no entries of the other groups. They change often, and each change would close an open menu. */
+/** The menu leaves out the other groups, which change often: each change would close an open menu. */
 const menuGroups: readonly PaletteGroup[] = ['Lab', 'Labs', 'Screens', 'Scenarios', 'Settings', 'Help'];
+
+/** The entries that raise or end an alert on a sample host change often too. */
 const isAboutSampleHost = ({ id }: MenuEntry): boolean => /^(hot|cool)\./.test(id);
 
 export function useDesktopMenu(): void {
@@ -66,7 +68,7 @@ function menuEntries(sources: PaletteSources): readonly MenuEntry[] {
   const entries = paletteEntries(sources, menuGroups);
   const steadyEntries = entries.filter((entry) => menuGroups.includes(entry.group) && !isAboutSampleHost(entry));
 
-  // Only a lab that can be stopped is running, and can follow a folder.
+  // Only a running lab can open a folder. The entry *Stop lab* shows that one is running.
   const isLabRunning = entries.some(({ id }) => id === 'stop');
   return isLabRunning ? [openPalette, openFolderEntry, ...steadyEntries] : [openPalette, ...steadyEntries];
 }

@@ -28,21 +28,30 @@ interface EditReviewProps {
 
 export function EditReview({ edit, members, where, onLeave }: EditReviewProps): ReactElement {
   const { content } = edit;
-  const versions = useEditVersions(content, members);
-  const handler = handlerChanges(edit);
   const kind = content.isTemplate === true ? 'template' : 'task';
+
+  // Set if the members load this rule from a file.
   const loaded = useLoaded(kind, content.id, members);
+
+  // One entry for each version that the members have now, once they are read. `before` is undefined for a new rule.
+  const versions = useEditVersions(content, members);
   const [first] = versions;
-  const lines = countChangedLines([...definitionChanges(first?.before, content), ...handler]);
+
+  const handlerDiff = handlerChanges(edit);
+  const changedLines = countChangedLines([...definitionChanges(first?.before, content), ...handlerDiff]);
 
   const draft = versionOf(content);
   const saved = first?.before === undefined ? null : versionOf({ ...first.before, id: content.id });
 
   const backtest = (): void => {
     onLeave();
-    openBacktest({ subject: content.id, hours: 7 * 24, unsaved: draft, given: saved && { draft, deployed: saved } });
+
+    const comparedVersions = saved === null ? null : { draft, deployed: saved };
+    openBacktest({ subject: content.id, hours: 7 * 24, unsaved: draft, given: comparedVersions });
   };
 
+  // A template runs on no data, and a task can be compared only once its saved version has been read.
+  const canShowEffect = kind === 'task' && first !== undefined;
   const evidence = <EditEvidence member={members[0] ?? ''} content={content} />;
 
   const summary = (): string => {
@@ -50,30 +59,29 @@ export function EditReview({ edit, members, where, onLeave }: EditReviewProps): 
     if (versions.length > 1) return `The members have different versions. This one replaces them ${where}.`;
     if (first.before === undefined) return `It is new ${where}.`;
 
-    return lines === 0
-      ? `No line changes. It is saved again ${where}.`
-      : `${capital(inWords(lines))} ${lines === 1 ? 'line changes' : 'lines change'}, ${where}.`;
+    if (changedLines === 0) return `No line changes. It is saved again ${where}.`;
+    return `${capital(inWords(changedLines))} ${changedLines === 1 ? 'line changes' : 'lines change'}, ${where}.`;
   };
 
   return (
     <>
       <p className="-mt-2 text-ink-2">{summary()}</p>
       {loaded !== undefined && <LoadedNote kind={kind} file={loaded.file} onLeave={onLeave} />}
-      {versions.map(({ members: own, before }) => (
+      {versions.map(({ members: holders, before }) => (
         <EditDiff
-          key={own.join()}
+          key={holders.join()}
           changes={definitionChanges(before, content)}
-          place={versions.length > 1 ? ` on ${listed(own)}` : ''}
+          place={versions.length > 1 ? ` on ${listed(holders)}` : ''}
         />
       ))}
-      <EditDiff changes={handler} />
-      {content.isTemplate === true || first === undefined ? (
+      <EditDiff changes={handlerDiff} />
+      {!canShowEffect ? (
         evidence
       ) : (
         <EditEffect
           draft={draft}
           saved={saved}
-          isRedirected={handler.length > 0 || changesReceivers(saved, draft)}
+          isRedirected={handlerDiff.length > 0 || changesReceivers(saved, draft)}
           onBacktest={backtest}
         >
           {evidence}

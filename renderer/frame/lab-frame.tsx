@@ -64,21 +64,25 @@ export function LabFrame(): ReactElement {
 function useScreen(id: Screen): ScreenPlace | undefined {
   const isPast = useIsPast();
   const isLab = useIsLab();
-  const areOriginals = useLacks('alerts');
+
+  // Only InfluxData's Kapacitor lacks the API for alerts.
+  const lacksAlertApi = useLacks('alerts');
 
   // What only a lab has needs live data, so a screen that shows the past leaves it out.
   const showsPast = isPast && withPast.includes(id);
   const places = screensFor(isLab && !showsPast);
   const place = places.find((candidate) => candidate.id === id) ?? places[0];
 
-  return useMemo(() => place && withUsableViews(place, isPast, areOriginals), [place, isPast, areOriginals]);
+  return useMemo(() => place && withUsableViews(place, isPast, lacksAlertApi), [place, isPast, lacksAlertApi]);
 }
 
 function ScreenBody({ screen, hasPast }: { readonly screen: ScreenPlace; readonly hasPast: boolean }): ReactElement {
   const views = useSession((state) => state.views);
   const wasRunning = useHost((host) => host.lab.status === 'running');
   const isPast = useIsPast();
-  if (isPast && !(hasPast && wasRunning)) return <NothingShown name={screen.name} wasRunning={wasRunning} />;
+
+  const canShowPast = hasPast && wasRunning;
+  if (isPast && !canShowPast) return <NothingShown name={screen.name} wasRunning={wasRunning} />;
 
   return (
     <ViewsContext value={viewTabsOf(screen)}>

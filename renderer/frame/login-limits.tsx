@@ -7,10 +7,13 @@ import { RefusalsContext, type Refusals } from '../ui/refusals.ts';
 
 export function LoginLimits({ children }: { readonly children: ReactNode }): ReactElement {
   const hasLogin = useHost(({ connection }) => connection !== null && connection.settings.login !== 'none');
-  const areOriginals = useLacks('alerts');
   const [firstMember = null] = useAnswering();
 
-  const askedMember = hasLogin && !areOriginals ? firstMember : null;
+  // Only InfluxData's Kapacitor lacks the API for alerts, and it has no route for the login either.
+  const isInfluxDataServer = useLacks('alerts');
+
+  // With a null member nothing is asked. `login` is null until a member has answered.
+  const askedMember = hasLogin && !isInfluxDataServer ? firstMember : null;
   const login = useLive(askedMember, getLogin, { everyMs: 60_000 }).value;
 
   const refusals = useMemo((): Refusals => {

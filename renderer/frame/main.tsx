@@ -23,35 +23,50 @@ function content(): ReactElement {
   const notesCluster = new URLSearchParams(window.location.search).get(notesKey);
   if (notesCluster !== null) return openNotes(links, notesCluster);
 
-  const tabs = new ClusterTabs(links, wallNow, shownBefore(window.history));
-  followUnsaved((count) => window.desktop?.setUnsaved(count));
-  paceDrawing((isHeld) => {
-    for (const { handle } of tabs.store.getState().tabs) handle.feed.setHidden(isHeld);
-  });
+  const clusterBeforeReload = shownBefore(window.history);
+  const tabs = new ClusterTabs(links, wallNow, clusterBeforeReload);
+  skipNeedlessDrawing(tabs);
+  restoreOnceConnected(tabs);
 
+  // The desktop app asks before it closes a window that has unsaved drafts.
+  followUnsaved((count) => window.desktop?.setUnsaved(count));
+
+  return <App tabs={tabs} />;
+}
+
+/** Saves CPU: while the page is hidden, or idle between two drawings, no tab passes new state on to its components. */
+function skipNeedlessDrawing(tabs: ClusterTabs): void {
+  paceDrawing((isPaused) => {
+    for (const { handle } of tabs.store.getState().tabs) handle.feed.setHidden(isPaused);
+  });
+}
+
+/** Restores the window when the host first answers, and not again after a reconnection. */
+function restoreOnceConnected(tabs: ClusterTabs): void {
+  const { window: hostLink } = tabs;
   let isRestored = false;
 
-  tabs.window.watch((isConnected) => {
+  hostLink.watch((isConnected) => {
     if (!isConnected || isRestored) return;
 
     isRestored = true;
     void restoreWindow(tabs);
   });
-
-  return <App tabs={tabs} />;
 }
 
 /** Restores the drafts and settings of the last session, and keeps saving them. */
 async function restoreWindow(tabs: ClusterTabs): Promise<void> {
-  void persistDrafts(tabs.window, textDrafts);
-  void persistDrafts(tabs.window, newTaskDrafts);
+  const { window: hostLink } = tabs;
+  void persistDrafts(hostLink, textDrafts);
+  void persistDrafts(hostLink, newTaskDrafts);
 
   // Load the settings first, so that the browser history starts with the screen that was open last time.
   await persistSettings(tabs);
   followBrowserHistory(window, tabs);
+
+  // From now on, links and notifications may open a screen.
   followPlaces(window.desktop, tabs);
 }
 
-createRoot(present(document.getElementById('root'), 'the page has no root')).render(
-  <StrictMode>{content()}</StrictMode>,
-);
+const root = present(document.getElementById('root'), 'the page has no root');
+createRoot(root).render(<StrictMode>{content()}</StrictMode>);

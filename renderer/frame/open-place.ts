@@ -35,7 +35,10 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
   }
 
   tabs.open(name);
-  const { replay } = tabs.look(name).handle.feed;
+  const tab = tabs.look(name);
+  const { replay } = tab.handle.feed;
+
+  // A link with a time shows that moment, and any other shows the present. A saved film has no present.
   if (at !== null) showMoment(replay, cluster, at);
   else if (!replay.isFilm) replay.leave();
 
@@ -51,7 +54,9 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
  */
 function tabFor(tabs: ClusterTabs, cluster: string): string | null {
   const { list, tabs: open } = tabs.store.getState();
-  if (list?.clusters.some(({ name }) => name === cluster) === true) return cluster;
+  const isOnThisComputer = list?.clusters.some(({ name }) => name === cluster) === true;
+  if (isOnThisComputer) return cluster;
+
   const film = open.find(({ isFilm, handle }) => isFilm && handle.feed.live.getState().host?.lab.plan.name === cluster);
   return film?.name ?? null;
 }

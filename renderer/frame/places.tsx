@@ -58,13 +58,13 @@ const RolloutView = lazy(() => import('../features/rollout/rollout-view.tsx'));
 
 /** A lab that follows a folder shows its files first. */
 function Scripts(): ReactElement {
-  const isNew = useNewTask()?.isShown === true;
+  const isWritingNewTask = useNewTask()?.isShown === true;
   const project = useProject();
   const isFolderHidden = useSession((state) => state.isFolderHidden);
 
   return (
     <>
-      {project && !isNew && !isFolderHidden ? <ProjectScreen project={project} /> : <TasksScreen />}
+      {project && !isWritingNewTask && !isFolderHidden ? <ProjectScreen project={project} /> : <TasksScreen />}
       <FolderDialog />
     </>
   );
@@ -156,6 +156,7 @@ const screens: readonly ScreenPlace[] = [
   },
 ];
 
+/** A screen, view or tab without `only` is offered for both kinds. */
 const isOfferedFor =
   (kind: ClusterKind) =>
   ({ only = kind }: { readonly only?: ClusterKind }): boolean =>

@@ -60,9 +60,14 @@ export function readSaved(stored: Readonly<Record<string, unknown>>): Partial<Se
 /** Reads which view was last open on each screen. A screen ignores a saved view that no longer exists. */
 function readViews(stored: unknown): Session['views'] {
   const fields = isObject(stored) ? stored : {};
-  return Object.fromEntries(
-    screens.flatMap((screen) => (typeof fields[screen] === 'string' ? [[screen, fields[screen]]] : [])),
-  );
+  const views: Partial<Record<Screen, string>> = {};
+
+  for (const screen of screens) {
+    const view = fields[screen];
+    if (typeof view === 'string') views[screen] = view;
+  }
+
+  return views;
 }
 
 function readPanes(stored: unknown): Session['panes'] {
@@ -100,8 +105,11 @@ function readHeights(stored: unknown): Session['dockHeights'] {
 export function restoreSaved(stored: Readonly<Record<string, unknown>>, windowHeight: number): void {
   session.setState(readSaved(stored));
   const { panes, textSize } = session.getState();
+
+  // A larger text size, which is in percent, leaves less room.
   const isLow = (windowHeight * 100) / textSize < lowBelow;
-  if (stored['panes'] !== undefined || !isLow) return;
+  const hasSavedPanes = stored['panes'] !== undefined;
+  if (hasSavedPanes || !isLow) return;
 
   session.setState({
     panes: {
@@ -117,7 +125,8 @@ export function restoreSaved(stored: Readonly<Record<string, unknown>>, windowHe
  * function that stops saving.
  */
 export async function persistSettings(clusters: ClusterTabs): Promise<() => void> {
-  const answer = await clusters.window.request('settings.read', null);
+  const { window: hostLink } = clusters;
+  const answer = await hostLink.request('settings.read', null);
 
   if (answer.ok) {
     restoreSaved(answer.value, window.innerHeight);
@@ -131,7 +140,9 @@ export async function persistSettings(clusters: ClusterTabs): Promise<() => void
 }
 
 function saveChanges(clusters: ClusterTabs): () => void {
+  const { window: hostLink } = clusters;
   const saved = () => ({ ...savedPart(session.getState()), tabs: clusters.saved });
+  // Null while no change is waiting to be written.
   let timer: ReturnType<typeof setTimeout> | null = null;
   let lastJson = JSON.stringify(saved());
 
@@ -139,7 +150,7 @@ function saveChanges(clusters: ClusterTabs): () => void {
     if (timer === null) return;
     clearTimeout(timer);
     timer = null;
-    void clusters.window.request('settings.write', { ...saved(), savedAt: wallNow() });
+    void hostLink.request('settings.write', { ...saved(), savedAt: wallNow() });
   };
 
   const writeSoon = (): void => {

@@ -8,6 +8,7 @@ import { session } from '../shared/app/session.ts';
  * Afterwards the previous topic returns, unless the user has chosen another.
  */
 export function useDemonstratedTopic(): void {
+  // The host calls a chaos test a *stir*.
   const chaosStartedAt = useHost((host) => host.stir?.startedAt ?? null);
   const scenarioTopic = useHost((host) => host.scenario?.topic ?? null);
 
@@ -22,7 +23,10 @@ export function useDemonstratedTopic(): void {
     return () => {
       const after = session.getState();
       const isUnchanged = after.cluster === before.cluster && after.topic === topic;
-      if (isUnchanged) session.setState({ topic: before.topic === stirTopic ? null : before.topic });
+      if (!isUnchanged) return;
+
+      // The topic of an earlier chaos test is not worth returning to. Null lets the map choose its default.
+      session.setState({ topic: before.topic === stirTopic ? null : before.topic });
     };
   }, [chaosStartedAt, scenarioTopic]);
 }

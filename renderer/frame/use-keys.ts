@@ -52,14 +52,16 @@ function windowAction(event: KeyboardEvent, tabs: ClusterTabs): KeyAction | null
   if (key === '?' && !hasMod(event) && !isTyping(event.target)) return () => session.setState({ isKeyTableOpen: true });
   if (key === 'tab' && event.ctrlKey) return () => tabs.openNext(step);
   if (key === 'f6') return () => focusNextRegion(step);
+
+  // A terminal needs all other keys itself.
   if (isInTerminal(event.target)) return null;
 
-  const { cluster, isListShown } = session.getState();
+  const { cluster, isListShown: isOnHome } = session.getState();
   if (key === 'f1') return () => openManual();
   if (key === 'o' && hasOnlyMod(event)) return () => chooseFile(tabs);
 
-  // A browser keeps this key for its own tabs.
-  if (key === 'w' && hasOnlyMod(event) && !isListShown) return () => tabs.close(cluster);
+  // This works only in the desktop app, because a browser keeps Ctrl W for its own tabs.
+  if (key === 'w' && hasOnlyMod(event) && !isOnHome) return () => tabs.close(cluster);
   return null;
 }
 

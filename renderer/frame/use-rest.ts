@@ -20,6 +20,7 @@ export function useRest(): void {
   useEffect(() => {
     if (isPresenting) return undefined;
 
+    // `allowRest` begins the wait for rest, and returns the function that ends it.
     let wake = allowRest();
 
     const wakeOnNews = ({ host }: World, { host: before }: World): void => {
@@ -29,7 +30,8 @@ export function useRest(): void {
       wake = allowRest();
     };
 
-    // At rest, `store` follows the lab only now and then. In the past, only `store` has the news.
+    // `store` has what is shown, and `live` the lab's present state. Both are needed: at rest, `store` lags behind,
+    // and during playback, only `store` changes with the moment shown.
     const stops = [store.subscribe(wakeOnNews), live.subscribe(wakeOnNews)];
 
     return () => {

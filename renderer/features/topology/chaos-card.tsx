@@ -53,7 +53,9 @@ export function ChaosCard({ className }: { readonly className?: string }): React
 }
 
 function Progress({ stir }: { readonly stir: StirRun }): ReactElement {
-  const doneMs = Math.min(stirMs, useNow(250) - stir.startedAt);
+  const now = useNow(250);
+  const doneMs = Math.min(stirMs, now - stir.startedAt);
+
   return (
     <>
       <p className="mt-1.5 min-h-10 text-ink-2">{progressText(stir)}</p>

@@ -10,7 +10,10 @@ import { TabsWithDetails, useDetailsTab } from './inspector/tabs-with-details.ts
 
 export function ExercisePane({ exercise }: { readonly exercise: NonNullable<HostState['exercise']> }): ReactElement {
   const { title, assignment, check } = exercise;
+  // `hint` is null until the student asks for one. `previousHint` and `nextHint` are null if there is no such
+  // hint.
   const { isPassed, hint, previousHint, nextHint, leave, checkButton, nextButton } = useAssignment(exercise);
+  const offersFirstHint = hint === null && !isPassed && nextHint !== null;
   const tabs = useDetailsTab();
 
   const leaveButton = (
@@ -43,7 +46,7 @@ export function ExercisePane({ exercise }: { readonly exercise: NonNullable<Host
             <Marked text={assignment} />
           </p>
           {hint !== null && <Hint hint={hint} previousHint={previousHint} nextHint={nextHint} />}
-          {hint === null && !isPassed && nextHint !== null && (
+          {offersFirstHint && (
             <Button icon={Lightbulb} className="mt-2.5" onClick={nextHint}>
               Hint
             </Button>

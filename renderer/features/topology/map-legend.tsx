@@ -78,9 +78,13 @@ function Entries({ isMany, hasLinks }: MapLegendProps): ReactElement {
  */
 function LinkLines(): ReactElement {
   // If nothing responds and no link has a fault, every line on the map is grey and dotted.
-  const isSilent = useWorld(
-    ({ connection, host }) => connection === 'lost' || (host?.links.length === 0 && !host.members.some(answers)),
-  );
+  const isSilent = useWorld(({ connection, host }) => {
+    if (connection === 'lost') return true;
+
+    const hasNoLinkFault = host?.links.length === 0;
+    return hasNoLinkFault && !host.members.some(answers);
+  });
+
   if (isSilent) {
     return (
       <span className="ml-2">

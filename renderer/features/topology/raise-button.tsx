@@ -19,9 +19,12 @@ export function RaiseButton({ isLarge = false }: { readonly isLarge?: boolean })
   const isLab = useIsLab();
   const isPast = useIsPast();
   const actions = useActions();
+
+  // An alert comes from an incident: on a sample host, or in a series that is made up for a task (`incidents`).
   const incidents = useTaskIncidents();
   const raise = useRaise(incidents);
 
+  // A lab that follows production gets its data from there.
   const hasData = sampleHosts.length > 0 || incidents.isFollowing;
   if (!isLab || isPast || !hasData) return null;
 
@@ -70,9 +73,11 @@ function useRaise(incidents: ReturnType<typeof useTaskIncidents>): () => Promise
 
     const tasks = await readTasks(api, members);
     const topicTasks = tasksOf(topic, tasks);
+
+    // `hot` is a busy CPU. The incident is undefined if nothing on a sample host would make these tasks fire.
     const incident = tasks.length === 0 ? 'hot' : sampleIncident(topicTasks);
 
-    // A copied rule is meant for production's hosts, even if it reads what the sample hosts report too.
+    // In a lab that follows production, a rule is meant for those hosts, even if it reads what the samples report too.
     if (incident !== undefined && !incidents.isFollowing) return actions.incident(usualHost, incident);
 
     const wasRaised = await incidents.raise(topicTasks, tasks);

@@ -48,8 +48,13 @@ function receiverTitle(receiver: ListedReceiver): string {
 
 /** Names the receivers by their entries in the configuration, or else by their handlers. */
 export function receiverNames({ receivers }: ListedReceivers): string {
-  const nameOf = ({ entry, handler, topic }: ListedReceiver): string =>
-    entry || (taskOfTopic(topic) === undefined ? handler : 'in the script');
+  const nameOf = ({ entry, handler, topic }: ListedReceiver): string => {
+    if (entry) return entry;
+
+    const isInScript = taskOfTopic(topic) !== undefined;
+    return isInScript ? 'in the script' : handler;
+  };
+
   return [...new Set(receivers.map(nameOf))].join(', ') || 'no handler gets it';
 }
 
@@ -71,7 +76,7 @@ export function placeText(listing: ListedReceivers, isLab: boolean): PlaceText |
   return { text: 'bypasses the inbox', isWarning: false };
 }
 
-/** The last event that receiver of these receivers has accepted. The members report that, wherever the receiver is. */
+/** The last event that one of these receivers has accepted, as the members report it. Null if there is none. */
 export function lastAccepted(
   host: HostState,
   { receivers }: ListedReceivers,

@@ -20,18 +20,25 @@ import { ShownReceivers } from './shown-receivers.ts';
 
 const allTopics = 'All topics';
 
-/** Whether the map shows all topics. Originals have no owners to show, and the past has no scripts and handlers. */
+/** Whether the map shows all topics at once, instead of the owners of one topic. */
 export function useIsOverview(): boolean {
   const isTopicOnMap = useSession((state) => state.isTopicOnMap);
   const hasOverview = useHasOverview();
-  return useAreOriginals() || (hasOverview && !isTopicOnMap);
+  const areOriginals = useAreOriginals();
+
+  // Originals have no owners, so the overview is their only map.
+  if (areOriginals) return true;
+  return hasOverview && !isTopicOnMap;
 }
 
+/** Only a connection offers the overview, and only live, because the past has no scripts and handlers. */
 function useHasOverview(): boolean {
   const isPast = useIsPast();
-  return !useIsLab() && !isPast;
+  const isLab = useIsLab();
+  return !isLab && !isPast;
 }
 
+/** The selector in the header. A cluster without topics has none. */
 export function TopicChoice(): ReactElement | null {
   const name = useTopic();
   const isOverview = useIsOverview();
@@ -89,32 +96,42 @@ export function TopicHub({ at, sender }: { readonly at: Point; readonly sender: 
 
 /** The topic that the map shows: the user’s choice, or else a default. */
 export function useTopic(): string | null {
-  const wanted = useSession((state) => state.topic);
-  return useWorld(({ host }) => (host === null ? null : (shownTopic(host, wanted)?.topic ?? null)));
+  const chosenTopic = useSession((state) => state.topic);
+  return useWorld(({ host }) => (host === null ? null : (shownTopic(host, chosenTopic)?.topic ?? null)));
 }
 
 /**
- * If the user has not chosen a topic, the map shows a default one. Once that topic has handlers, this hook stores it as
- * the user's choice, so that a topic that appears later can't replace it on the map.
+ * If the user has not chosen a topic, the map shows a default one. This hook stores it as the user's choice, so that
+ * a topic that appears later can't replace it on the map.
  */
 function usePinDefaultTopic(): void {
-  const wanted = useSession((state) => state.topic);
-  const [scriptTopic = null] = use(ShownReceivers)?.scripts ?? [];
+  const chosenTopic = useSession((state) => state.topic);
+  const [firstScriptTopic = null] = useScriptTopics();
 
-  const defaultTopic = useWorld(({ host }) => {
-    if (host === null || wanted !== null) return null;
-    if (host.topics.length === 0) return scriptTopic;
+  const topicToPin = useWorld(({ host }) => {
+    if (host === null || chosenTopic !== null) return null;
 
+    const hasSharedTopics = host.topics.length > 0;
+    if (!hasSharedTopics) return firstScriptTopic;
+
+    // A topic without handlers is not worth keeping on the map.
     const first = shownTopic(host, null);
     return first !== null && first.handlers > 0 ? first.topic : null;
   });
 
   useEffect(() => {
-    if (defaultTopic !== null) session.setState({ topic: defaultTopic });
-  }, [defaultTopic]);
+    if (topicToPin !== null) session.setState({ topic: topicToPin });
+  }, [topicToPin]);
 }
 
-/** A script's own topic is called after its rule, unless that rule has several in `byTask`. */
+/**
+ * An alert node with handlers in its script has a topic of its own, `main:TASK:NODE`, which no other member shares.
+ */
+function useScriptTopics(): readonly string[] {
+  return use(ShownReceivers)?.scripts ?? [];
+}
+
+/** A script's own topic is called after its rule. If that rule has several in `byTask`, the node is named too. */
 function topicLabel(topic: string, byTask?: ReadonlyMap<string, readonly string[]>): string {
   const task = taskOfTopic(topic);
   if (task === undefined) return topic;
@@ -126,14 +143,17 @@ function topicLabel(topic: string, byTask?: ReadonlyMap<string, readonly string[
   return `rule ${task}, ${node}`;
 }
 
+/** `name` is the checked topic, or null for *All topics*. */
 function TopicMenu({ name, trigger }: { readonly name: string | null; readonly trigger: ReactElement }): ReactElement {
   const shared = useWorld((world) => world.host?.topics ?? []);
-  const scriptTopics = use(ShownReceivers)?.scripts ?? [];
+  const scriptTopics = useScriptTopics();
   const topics = [...shared.map(({ topic }) => topic), ...scriptTopics];
+
+  // Replaces the generated IDs of Chronograf's rules by their names, which are read only if a topic has such an ID.
   const withRuleNames = useRuleNames(topics.some(mentionsRule));
   const [isOpen, setOpen] = useState(false);
 
-  // There may be thousands, and the map renders often.
+  // A closed menu gets no items, because there may be thousands of topics, and the map renders often.
   const menuTopics = isOpen ? topics : [];
   const byTask = grouped(menuTopics, (topic) => taskOfTopic(topic) ?? '');
 

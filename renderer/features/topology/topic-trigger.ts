@@ -15,16 +15,18 @@ export function tasksOf(topic: string, tasks: readonly ListedTask[]): readonly L
   return enabled.length > 0 ? enabled : feeding;
 }
 
-/** The incident of a sample host that makes one of these tasks fire. */
+/** The incident of a sample host that makes one of these tasks fire. `hot`, a busy CPU, is preferred. */
 export function sampleIncident(tasks: readonly ListedTask[]): Incident | undefined {
   const incidents = tasks.flatMap((task) => incidentForTask(task) ?? []);
   return incidents.includes('hot') ? 'hot' : incidents[0];
 }
 
 function incidentForTask(task: ListedTask): Incident | undefined {
+  // Each kind of incident is named after the shipped rule that notices it.
   const shipped = incidentRule.options.find((rule) => isMadeFrom(rule, shippedScript(rule), task));
   if (shipped !== undefined) return shipped;
 
   const readsSampleData = task.dbrps.some(({ db }) => db === samplePlace.db);
-  return readsSampleData && task.script.includes('usage_idle') ? 'hot' : undefined;
+  const watchesCpu = task.script.includes('usage_idle');
+  return readsSampleData && watchesCpu ? 'hot' : undefined;
 }

@@ -14,6 +14,8 @@ import { RaiseButton } from './raise-button.tsx';
 export function TopologyActions({ canOpenInspector }: { readonly canOpenInspector: boolean }): ReactElement {
   const isInspectorOpen = useInspectorOpen();
   const canBreak = useCanBreak();
+
+  // A side is a group of running members that reach each other, so a cluster without one is down.
   const isDown = useHost((host) => host.members.length > 0 && clusterSides(host).sides.length === 0);
   const { isNarrow } = useFrame();
   const isLab = useIsLab();

@@ -35,7 +35,9 @@ const slimLowBelow = 300;
 const twoColumns = { belowHeight: 509, fromWidth: 1_060 };
 
 export function TopologyScreen(): ReactElement {
+  // Tells the host which InfluxDB the user has chosen for a connection to originals.
   useSharedInflux();
+
   const exercise = useHost((host) => host.exercise);
   const hasPane = useHasExercisePane() && exercise !== undefined;
   return <WithReceivers>{hasPane ? <ExerciseScreen exercise={exercise} /> : <ClusterScreen />}</WithReceivers>;
@@ -69,6 +71,8 @@ function ExerciseScreen({ exercise }: ComponentProps<typeof ExercisePane>): Reac
 function WithReceivers({ children }: { readonly children: ReactNode }): ReactElement {
   const topic = useTopic() ?? '';
   const isOverview = useIsOverview();
+
+  // The overview lists the receivers of all topics. That list is long, so it is read less often.
   const listing = useReceivers(isOverview ? undefined : topic, isOverview ? { everyMs: 60_000 } : {});
 
   // An exercise hides the receivers, because the student must find them. A chaos test always sends to the inbox.
@@ -90,9 +94,11 @@ function ClusterScreen(): ReactElement {
   const leastHeight = isSlim ? slimLowBelow : lowBelow;
   const isLow = size !== null && size.height < leastHeight;
 
-  // A short map needs its full width, so the inspector is hidden, unless it has the fault switches. In a narrow window,
-  // it starts closed, so it is open only because the user wants it.
-  const isInspectorShown = isInspectorOpen && (isNarrow || canBreak || !isLow);
+  // A low map needs its full width, so it hides the inspector. There are two exceptions: an inspector with the fault
+  // switches, and one in a narrow window, where it is open only if the user has opened it.
+  const hidesInspector = isLow && !canBreak && !isNarrow;
+  const isInspectorShown = isInspectorOpen && !hidesInspector;
+
   const suitsTwoColumns = size !== null && size.height < twoColumns.belowHeight && size.width >= twoColumns.fromWidth;
   const isWide = canBreak && isInspectorShown && suitsTwoColumns;
   const ShownMap = useIsOverview() ? ServerMap : FittedMap;

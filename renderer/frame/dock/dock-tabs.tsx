@@ -18,6 +18,9 @@ export function DockTabs({ isOpen, active }: { readonly isOpen: boolean; readonl
   const isPast = useIsPast();
   const list = useRef<HTMLDivElement>(null);
 
+  const hasPlaybackTools = isOpen && isPast;
+  const hasLogTools = isOpen && active === 'logs';
+
   const open = (tab: DockTab): void => {
     session.setState({ dockTab: tab });
     setPane({ isDockOpen: true });
@@ -58,8 +61,8 @@ export function DockTabs({ isOpen, active }: { readonly isOpen: boolean; readonl
             {/* Logs and playback have more tools, so a narrow dock hides tab names, the active one last. */}
             <span
               className={classes(
-                isPast && isOpen && (isOn ? '@max-[800px]:sr-only' : '@max-[1080px]:sr-only'),
-                isOpen && !isOn && active === 'logs' && '@max-[800px]:sr-only',
+                hasPlaybackTools && (isOn ? '@max-[800px]:sr-only' : '@max-[1080px]:sr-only'),
+                hasLogTools && !isOn && '@max-[800px]:sr-only',
               )}
             >
               {name}

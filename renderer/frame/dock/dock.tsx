@@ -19,7 +19,7 @@ export function Dock(): ReactElement {
   const active = useSession((state) => state.dockTab);
   const pane = dockTabs.find(({ id }) => id === active) ?? dockTabs[0];
 
-  // If the chosen tab is a timeline that this cluster lacks, the dock starts closed.
+  // If the chosen tab is a timeline that this cluster lacks, the dock stays closed unless it is maximised.
   const lacksChosenTab = active === 'timeline' && pane?.id !== 'timeline';
   const isOpen = useSession(
     (state) => state.panes[state.screen].isDockOpen && (state.isDockMaximised || !lacksChosenTab),
@@ -28,7 +28,8 @@ export function Dock(): ReactElement {
   const style = useDockSize(box, { isOpen, isMaximised });
 
   const isPast = useIsPast();
-  const isHidden = isPast && pane?.isLive === true;
+  const isLiveOnly = pane?.isLive === true;
+  const hasNothingToShow = isPast && isLiveOnly;
 
   return (
     <section
@@ -52,7 +53,7 @@ export function Dock(): ReactElement {
         <div className="ml-auto flex min-w-0 items-center gap-1.5">
           {/* Tools that don't fit scroll, so the dock's own buttons stay visible. The padding is for focus rings. */}
           <div className="relative -m-1 flex min-w-0 items-center gap-1.5 overflow-x-auto p-1 [scrollbar-width:none]">
-            <Suspense>{isOpen && !isHidden && pane?.tools}</Suspense>
+            <Suspense>{isOpen && !hasNothingToShow && pane?.tools}</Suspense>
           </div>
           {isOpen && (
             <Button
@@ -79,7 +80,7 @@ export function Dock(): ReactElement {
       </div>
       {isOpen && (
         <div role="tabpanel" aria-label={pane?.name} className="relative min-h-0 flex-1 overflow-hidden">
-          <Suspense>{isHidden ? <PresentOnly name={pane?.name} /> : pane?.body}</Suspense>
+          <Suspense>{hasNothingToShow ? <PresentOnly name={pane?.name} /> : pane?.body}</Suspense>
         </div>
       )}
     </section>

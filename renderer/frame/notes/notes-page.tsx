@@ -34,6 +34,7 @@ export function NotesPage({ lab }: { readonly lab: LabHandle }): ReactElement {
 }
 
 function Content(): ReactElement {
+  // Undefined until the host has answered, and null while no scenario runs.
   const run = useWorld((world) => world.host?.scenario);
   if (run === undefined) return <LoadingPanel what="Connecting to the lab" />;
   if (run !== null) return <StepNotes run={run} />;

@@ -12,6 +12,8 @@ export function openNotes(links: HostLinks, cluster: string): ReactElement {
   const feed = feedWorld(bridge, wallNow);
   bridge.watch((isConnected) => feed.setConnected(isConnected));
   links.show(cluster);
+
+  // Settings belong to no cluster, so they are read through the window's own link to the host.
   void links.request(windowLink, 'settings.read', null).then((answer) => {
     if (answer.ok) restoreSaved(answer.value, window.innerHeight);
   });

@@ -85,10 +85,14 @@ export function memberFaultEntries(sources: PaletteSources, name: string): reado
   return host.members.length < 2 ? faults : [...faults, removal];
 }
 
+/** Stands for the member in a partition that singles out none. */
+const noMember = '';
+
+/** The entry that heals the partition, or else one for each way to split the cluster. */
 function splitEntries(sources: PaletteSources): readonly PaletteEntry[] {
   const state = faultState(sources.host, sources.topic);
   const { faultValues } = session.getState();
-  const current = splitSwitch(state, '', faultValues);
+  const current = splitSwitch(state, noMember, faultValues);
   if (current.isOn) return switchEntries(sources, 'the cluster', [current]);
 
   const entriesFor = (member: string, { id, name }: Split) => {
@@ -102,7 +106,7 @@ function splitEntries(sources: PaletteSources): readonly PaletteEntry[] {
   });
 
   // The other ways to split a cluster need no member.
-  const presets = splitsOf(state.members, state.owners, '').flatMap((split) => entriesFor('', split));
+  const presets = splitsOf(state.members, state.owners, noMember).flatMap((split) => entriesFor(noMember, split));
 
   return [...membersAlone, ...presets];
 }
@@ -111,10 +115,13 @@ export function faultEntries(sources: PaletteSources): readonly PaletteEntry[] {
   const state = faultState(sources.host, sources.topic);
   const { faultValues } = session.getState();
 
+  // A receiver can fail for one sender, or for all of them, which is null.
+  const senders = [null, ...state.members];
+
   return [
     ...state.members.flatMap((name) => memberFaultEntries(sources, name)),
     ...splitEntries(sources),
-    ...[null, ...state.members].flatMap((sender) =>
+    ...senders.flatMap((sender) =>
       switchEntries(sources, sender ?? 'all members', receiverSwitches(state, sender, faultValues)),
     ),
     ...pairsOf(state.members).flatMap((pair) =>

@@ -80,6 +80,7 @@ function healEntries({ host: { faults }, actions }: PaletteSources): readonly Pa
 function dataEntries({ host: { data }, actions }: PaletteSources): readonly PaletteEntry[] {
   if (data.hosts.length === 0) return [];
 
+  // `writing` lists the periods in which data was written. The last has no end while it goes on.
   const isPaused = data.writing.at(-1)?.until !== null;
 
   return [

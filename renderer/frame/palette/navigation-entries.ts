@@ -11,7 +11,8 @@ import type { PaletteEntry, PaletteSources } from './palette-entry.ts';
 
 export function memberEntries({ host, replay }: PaletteSources): readonly PaletteEntry[] {
   return allMembers(host).flatMap(({ name, status }, index) => {
-    const label = host.connection === null ? name : shownName(name, host.members);
+    const isLab = host.connection === null;
+    const label = isLab ? name : shownName(name, host.members);
     const showOnMap = (): void => {
       goTo('topology');
       select({ kind: 'member', name });
@@ -85,7 +86,7 @@ function dockEntry({ id, name, icon }: DockPlace): PaletteEntry {
   return { id: `dock.${id}`, group: 'Screens', icon, title: name, detail: 'dock', run };
 }
 
-/** `Ctrl 1` for the first item in a list, and so on. Only the first nine get a shortcut. */
+/** `Ctrl 1` for the first item in a list, and so on. Only the first nine get one, and -1 means not in the list. */
 function numberKey(modifiers: string, index: number): { readonly keys?: string } {
   return index < 0 || index > 8 ? {} : { keys: `${modifiers} ${index + 1}` };
 }

@@ -24,7 +24,8 @@ export function paletteEntries(sources: PaletteSources, groups = groupOrder): re
 
 function clusterEntries(sources: PaletteSources, groups: readonly PaletteGroup[]): readonly PaletteEntry[] {
   const { host, replay } = sources;
-  if (session.getState().isListShown) return [];
+  const isOnHome = session.getState().isListShown;
+  if (isOnHome) return [];
   if (replay.isPast) return pastEntries(sources);
   if (host.lab.status !== 'running') return startEntries(sources);
 
@@ -39,6 +40,7 @@ function clusterEntries(sources: PaletteSources, groups: readonly PaletteGroup[]
   ];
   if (!isLab) return [...memberEntries(sources), ...everyCluster, ...linkEntries(sources)];
 
+  // In an exercise, the list would give away the fault that the student must find.
   const hasFaults = host.exercise === undefined && groups.includes('Faults');
 
   return [

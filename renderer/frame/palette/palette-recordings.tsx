@@ -8,6 +8,7 @@ const RecordingsDialog = lazy(async () => ({
   default: (await import('../../features/tasks/recordings/recordings-dialog.tsx')).RecordingsDialog,
 }));
 
+/** The task that the dialog is open for, and its cluster. Null while it is closed. */
 const useOpened = create<{ readonly cluster: string; readonly task: ListedTask } | null>(() => null);
 
 /** The task's page opens too, because it shows what the task makes of the chosen recording. */

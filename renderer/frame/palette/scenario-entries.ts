@@ -21,8 +21,10 @@ export function scenarioEntries({ host, actions, tabs }: PaletteSources): readon
     detail: `${counted(scenario.steps, 'step')}, ${duration(scenario.aboutMs)}`,
     command: scenarioCommand(scenario.name),
     run: () => {
+      // A shipped lesson opens a lab that suits it. The user's own scenario runs in this lab as it is.
       const lesson = scenario.isOwn === true ? undefined : shippedLesson(scenario.name);
       if (lesson !== undefined) return void startLesson(tabs, lesson, session.getState().isPresenting);
+
       goTo('topology');
       void actions.startScenario(scenario.name);
     },

@@ -15,7 +15,7 @@ export function tabEntries({ tabs }: PaletteSources): readonly PaletteEntry[] {
     ...part,
   });
 
-  return [
+  const entries = [
     ...others.map(({ name, status }) =>
       entry({ id: `lab.${name}`, title: `Open ${name}`, detail: status, run: () => tabs.open(name) }),
     ),
@@ -29,8 +29,11 @@ export function tabEntries({ tabs }: PaletteSources): readonly PaletteEntry[] {
     entry({ id: 'labs.connect', title: 'Connect to a cluster', run: () => connectTo('new') }),
     entry({ id: 'labs.new', title: 'New lab', run: () => void tabs.create() }),
     entry({ id: 'labs.all', title: 'Home', detail: 'all labs, connections and the course', run: goHome }),
-    ...(open.length < 2
-      ? []
-      : [entry({ id: 'labs.close', title: `Close tab for ${cluster}`, run: () => tabs.close(cluster) })]),
   ];
+
+  const canClose = open.length > 1;
+  if (canClose)
+    entries.push(entry({ id: 'labs.close', title: `Close tab for ${cluster}`, run: () => tabs.close(cluster) }));
+
+  return entries;
 }

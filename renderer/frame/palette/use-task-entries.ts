@@ -39,13 +39,14 @@ export function useTaskEntries(): readonly PaletteEntry[] {
   const answering = useAnswering();
   const canChange = useCanChange();
   const isPast = useIsPast();
-  const isListShown = useSession((state) => state.isListShown);
+  const isOnHome = useSession((state) => state.isListShown);
   const openedTask = useSession((state) => state.task);
   const actions = useTaskActions();
 
-  const hasTasks = !isListShown && !isPast && host.lab.status === 'running';
-  const catalogs = useCatalogs(hasTasks ? answering : []);
+  const canListTasks = !isOnHome && !isPast && host.lab.status === 'running';
+  const catalogs = useCatalogs(canListTasks ? answering : []);
 
+  // One row for each task ID. Its `holders` are the members that have it, and its `model` is one of their copies.
   const rows = useMemo(() => {
     const tasksByMember = new Map([...catalogs].map(([name, { tasks }]) => [name, tasks]));
     return taskRows(tasksByMember);
@@ -61,17 +62,19 @@ export function useTaskEntries(): readonly PaletteEntry[] {
   // One entry is enough, because recordings belong to no task. It is for the open task, or else the first.
   const recordedFor = rows.find(({ id }) => id === openedTask) ?? rows[0];
   const recordings = recordedFor === undefined ? [] : [recordingsEntry(recordedFor, canChange)];
-  if (!hasTasks || !canChange) return [...recordings, ...showEntries];
+  if (!canListTasks || !canChange) return [...recordings, ...showEntries];
 
   // Offer no actions until all members have responded. Otherwise an action could skip a member that has the task.
-  const completeRows = catalogs.size < answering.length ? [] : rows;
+  const haveAllAnswered = catalogs.size >= answering.length;
+  const rowsWithActions = haveAllAnswered ? rows : [];
+  const isLab = host.connection === null;
 
   return [
     newTask,
-    ...(host.connection === null ? [openFolder] : []),
+    ...(isLab ? [openFolder] : []),
     ...recordings,
     ...showEntries,
-    ...completeRows.flatMap((row) => actionEntries(row, actions, commandFor(row))),
+    ...rowsWithActions.flatMap((row) => actionEntries(row, actions, commandFor(row))),
   ];
 }
 

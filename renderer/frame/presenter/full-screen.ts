@@ -42,12 +42,16 @@ export function useWakeLock(): void {
     // A browser drops the lock whenever the page is hidden. It may also refuse it, for example on a low battery.
     const requestLock = (): Promise<WakeLockSentinel | null> => navigator.wakeLock.request('screen').catch(() => null);
     let lock = requestLock();
-    const renew = (): void => void (lock = requestLock());
+
+    const renew = (): void => {
+      lock = requestLock();
+    };
+
     document.addEventListener('visibilitychange', renew);
 
     return () => {
       document.removeEventListener('visibilitychange', renew);
-      void lock.then((held) => held?.release());
+      void lock.then((granted) => granted?.release());
     };
   }, []);
 }

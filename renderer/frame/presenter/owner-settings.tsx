@@ -78,6 +78,7 @@ function SettingMenu({ label, current, values, format, isOff, onChoose }: Settin
   );
 }
 
+/** Says why a lab's chosen value is not in effect. In an exercise, the student must find that out. */
 export function OwnerSettingsNote(): ReactElement | null {
   const note = useHost((host) => (host.connection === null && host.exercise === undefined ? settingsNote(host) : ''));
   if (note === '') return null;

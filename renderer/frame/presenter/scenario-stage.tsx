@@ -21,6 +21,7 @@ import { StageMap } from './stage-map.tsx';
 
 interface ScenarioStageProps extends StageProps {
   readonly run: ScenarioRun;
+  /** Whether the window is too low for the list of steps. */
   readonly isLow: boolean;
 }
 
@@ -28,9 +29,13 @@ export function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProp
   const look = stageLook({ isSmall, isTall });
   const hasSwitches = useSession((state) => state.areFaultsOnStage);
   const player = usePlayer(run);
-  const { title, text } = captionOf(run);
-  const { isAboutHosts = false } = run;
   useSpaceForNext(player.canGoOn ? player.next : null);
+
+  // `text` is null if the live headline takes its place.
+  const { title, text } = captionOf(run);
+
+  // A lesson about the monitored hosts shows their racks and the last page, instead of its list of steps.
+  const { isAboutHosts = false } = run;
 
   return (
     <div role="application" aria-label="Scenario player" className={`flex min-h-0 flex-1 flex-col ${look.page}`}>
@@ -82,6 +87,7 @@ const nameOrTime = /((?<!\S)\S[^\s-]*-\S+|(?<![\d.])[\d.]+ (?:ms|s|min)\b)/;
 /** Keeps each name and each time on one line. */
 function Unbroken({ text }: { readonly text: string }): ReactNode {
   return text.split(nameOrTime).map((part, index) => {
+    // `split` puts what the pattern has captured at the odd places.
     const isMatch = index % 2 === 1;
     if (!isMatch) return part;
 

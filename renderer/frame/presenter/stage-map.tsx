@@ -53,6 +53,9 @@ function SizedMap({ size, isSmall }: { readonly size: Size; readonly isSmall: bo
   const marked = useMarkedMember(useSession((state) => state.areFaultsOnStage));
   const { members, links, places, scene } = model;
   const isFew = members.length <= 3;
+
+  // A larger cluster shows only its faulty links, and only the circle has room for them.
+  const shownLinks = links.filter((link) => isFew || (link.hasFault && places.kind === 'circle'));
   const dragged = drag.drag?.kind === 'member' ? drag.drag : null;
 
   return (
@@ -63,7 +66,7 @@ function SizedMap({ size, isSmall }: { readonly size: Size; readonly isSmall: bo
         <HealthyLinks model={model} />
         <MapLinks
           model={model}
-          links={links.filter((link) => isFew || (link.hasFault && places.kind === 'circle'))}
+          links={shownLinks}
           drag={drag}
           hovered={hovered}
           isSelected={() => false}
@@ -141,13 +144,13 @@ function StageLabels({
 function useStageModel(size: Size, isSmall: boolean) {
   const host = useHost((state) => state);
   const facts = useWorld((world) => world.facts);
-  const wanted = useSession((state) => state.topic);
+  const chosenTopic = useSession((state) => state.topic);
   const scene = useTopicScene();
   const members = useMemo(() => allMembers(host), [host]);
 
-  // The labels would be too small to read from a distance.
+  // The links lose their labels, which would be too small to read from a distance.
   const links = useMemo(() => allLinks(host, facts).map((link) => ({ ...link, label: null })), [host, facts]);
-  const topic = shownTopic(host, wanted);
+  const topic = shownTopic(host, chosenTopic);
   const ranks = ranksOf(host, topic);
   const groups = useStable(mapGroups(members, clusterSides(host).sides, ranks));
   const places = useMemo(() => placeStage(groups, size, isSmall), [groups, size, isSmall]);
@@ -170,6 +173,7 @@ interface StageRingProps extends RingHandlers {
   readonly facts: MemberFacts;
   readonly at: Point;
   readonly isSelected: boolean;
+  /** Whether the presenter is dragging it. */
   readonly isHeld: boolean;
   readonly radius: number;
   readonly owner: Owner | undefined;

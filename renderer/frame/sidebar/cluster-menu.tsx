@@ -49,14 +49,16 @@ function LabMenu(): ReactElement {
   const copy = { name: 'Copy folder path', icon: Copy, run: () => void copyText(plan.dir) };
   const compare = { name: 'Compare members', icon: EqualNot, run: () => goTo('differences') };
 
-  const ending = [
+  const saveAndStop = [
     { name: 'Save lab profile', icon: Save, run: () => void actions.saveProfile() },
     { name: 'Stop lab', icon: Square, run: () => session.setState({ isStopAsked: true }) },
   ];
 
   const owners = redundancy === 1 ? 'one owner' : `${redundancy} owners`;
   const note = state === 'initialized' ? `${owners} for each topic` : state;
-  return <MenuButton kind="Lab" name={plan.name} note={note} groups={isPast ? [[copy]] : [[compare, copy], ending]} />;
+  const groups = isPast ? [[copy]] : [[compare, copy], saveAndStop];
+
+  return <MenuButton kind="Lab" name={plan.name} note={note} groups={groups} />;
 }
 
 interface MenuButtonProps {

@@ -74,10 +74,11 @@ interface MemberLinkProps {
 
 function MemberLink({ member, note, isCrowded }: MemberLinkProps): ReactElement {
   const { isNarrow } = useFrame();
-  const isOn = useSession(
+  const isSelected = useSession(
     (state) => state.screen === 'topology' && state.selection.kind === 'member' && state.selection.name === member.name,
   );
 
+  // Screen readers hear the note only where the status alone says too little.
   const isNoteSpoken = note !== null && (member.status === 'unknown' || note === aloneNote);
   const nameAndStatus = `${member.name}, ${statusWord(member)}`;
   const name = isNoteSpoken ? `${nameAndStatus}, ${note}` : nameAndStatus;
@@ -94,7 +95,7 @@ function MemberLink({ member, note, isCrowded }: MemberLinkProps): ReactElement 
         className={classes(
           isNarrow ? railLinkLook : wideLinkLook,
           isNarrow ? 'h-[30px]' : isCrowded && '!h-[22px] text-xs',
-          isOn && 'text-ink-1',
+          isSelected && 'text-ink-1',
         )}
       >
         <Spoken layout="through" name={name}>

@@ -57,7 +57,10 @@ function problemNote(host: HostState, { name, status }: MemberFacts): string | n
   return problems.every(({ code }) => code === 'not-ready') ? 'not ready' : counted(problems.length, 'problem');
 }
 
-/** What all running members have is the cluster's problem, and Topology counts it. Each member gets ready by itself. */
+/**
+ * Whether the problem counts against this member. One that all running members have is the cluster's, and Topology
+ * counts it. `not-ready` is the exception, because each member gets ready by itself.
+ */
 function isOwnProblem({ code, members }: Problem, name: string, memberCount: number): boolean {
   const isShared = memberCount > 1 && members.length >= memberCount && code !== 'not-ready';
   return members.includes(name) && !isShared;

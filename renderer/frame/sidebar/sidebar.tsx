@@ -65,9 +65,12 @@ function useScreenNotes(): Partial<Record<ScreenPlace['id'], string>> {
   const taskCount = useTaskCount(isLab && !isPast && !isNarrow);
   const topicCount = useHost((host) => host.topics.length);
 
+  // `unreadOpen` has the topics that are firing, but whose alerts have not been read yet.
+  const isAnyFiring = (firing.alerts?.length ?? 0) + firing.unreadOpen.length > 0;
+
   const notes: Partial<Record<ScreenPlace['id'], string>> = {};
   if (problemCount > 0) notes.topology = counted(problemCount, 'problem');
-  if ((firing.alerts?.length ?? 0) + firing.unreadOpen.length > 0) notes.alerts = openWords(firing);
+  if (isAnyFiring) notes.alerts = openWords(firing);
   if (isNarrow) return notes;
 
   if (taskCount > 0) notes.tasks = figure(taskCount);
@@ -81,9 +84,9 @@ function useScreenNotes(): Partial<Record<ScreenPlace['id'], string>> {
  * The number of distinct tasks on the running members. It is polled only in labs, to avoid putting load on remote
  * clusters. A connection shows the highest count that a member reports.
  */
-function useTaskCount(isShown: boolean): number {
+function useTaskCount(shouldPoll: boolean): number {
   const members = useAnswering();
-  const lists = useEachLive(isShown ? members : [], listTaskIds, { everyMs: 5_000 });
+  const lists = useEachLive(shouldPoll ? members : [], listTaskIds, { everyMs: 5_000 });
   const reported = useHost((host) =>
     host.connection === null ? null : Math.max(0, ...host.members.map(countMemberTasks)),
   );
@@ -96,22 +99,22 @@ function useTaskCount(isShown: boolean): number {
 
 function ScreenLink({ screen, note }: { readonly screen: ScreenPlace; readonly note: string | null }): ReactElement {
   const { isNarrow } = useFrame();
-  const isOn = useSession((state) => state.screen === screen.id);
-  const ink = isOn ? 'text-ink-1' : 'text-ink-3';
+  const isCurrent = useSession((state) => state.screen === screen.id);
+  const ink = isCurrent ? 'text-ink-1' : 'text-ink-3';
 
   return (
     <RailTip label={screen.name}>
       <a
         href={`#${screen.id}`}
-        aria-current={isOn ? 'page' : undefined}
+        aria-current={isCurrent ? 'page' : undefined}
         onClick={(event) => {
           event.preventDefault();
-          if (isOn && screen.id === 'tasks') openTaskList();
+          if (isCurrent && screen.id === 'tasks') openTaskList();
           else goTo(screen.id);
         }}
         className={classes(
           isNarrow ? railLinkLook : wideLinkLook,
-          isOn && 'bg-press font-medium text-ink-1 hover:bg-press',
+          isCurrent && 'bg-press font-medium text-ink-1 hover:bg-press',
         )}
       >
         <Icon
@@ -125,7 +128,7 @@ function ScreenLink({ screen, note }: { readonly screen: ScreenPlace; readonly n
             aria-hidden="true"
             className={classes(
               'num ml-auto text-2xs font-normal whitespace-nowrap',
-              isOn ? 'text-ink-2' : 'text-ink-3',
+              isCurrent ? 'text-ink-2' : 'text-ink-3',
             )}
           >
             {note}

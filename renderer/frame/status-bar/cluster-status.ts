@@ -21,12 +21,18 @@ export function clusterStatus(host: HostState | null, isShort: boolean): Cluster
 
   const members = allMembers(host);
   const total = members.length;
+
+  // A side is a group of running members that reach each other.
   const { sides } = clusterSides(host);
 
   if (sides.length === 0) {
     return { text: `0 of ${total} ${host.connection === null ? 'running' : 'responding'}`, shape: 'dead' };
   }
-  if (separateClusters(host).size > 0) return { text: partedText(host) ?? '', shape: 'suspect' };
+
+  // Members with different cluster IDs get a text such as `two clusters`.
+  const areSeparateClusters = separateClusters(host).size > 0;
+  if (areSeparateClusters) return { text: partedText(host) ?? '', shape: 'suspect' };
+
   if (sides.length > 1) {
     const sizes = sides.map((side) => String(side.length));
     return { text: `partition, ${listed(sizes)} of ${total}`, shape: 'suspect' };
@@ -38,10 +44,11 @@ export function clusterStatus(host: HostState | null, isShort: boolean): Cluster
     return { text: `${sides.flat().length} of ${total} responding, all marked suspect`, shape: 'suspect' };
 
   // A member that is known to be down doesn't count, even if the others have not noticed yet.
-  const aliveCount = members.filter((member) => carriesOn(member) && member.badge === null).length;
+  const aliveCount = members.filter(carriesOn).length;
   const shape = worstStatus(members) ?? (aliveCount < total ? 'unknown' : 'alive');
-  if (host.connection?.lacks.includes('members') === true)
-    return { text: `${aliveCount} of ${total} responding`, shape };
+
+  const lacksMemberList = host.connection?.lacks.includes('members') === true;
+  if (lacksMemberList) return { text: `${aliveCount} of ${total} responding`, shape };
 
   const text = `${aliveCount} of ${total} alive`;
   const state = host.members.find((member) => member.clusterState !== null)?.clusterState ?? 'not started';

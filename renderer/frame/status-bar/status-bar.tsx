@@ -205,32 +205,33 @@ function ClusterFact({ isShort }: { readonly isShort: boolean }): ReactElement {
 
 /** The status bar on Home, and while a lab starts or stops. */
 function StartFacts(): ReactElement | null {
-  const isListShown = useSession((state) => state.isListShown);
+  const isOnHome = useSession((state) => state.isListShown);
 
-  const count = useTabsState(({ list }) => {
+  // Null until the list of labs has been read.
+  const labCount = useTabsState(({ list }) => {
     const runningLabs = list?.clusters.filter(({ status, connection }) => status === 'running' && connection === null);
     return runningLabs?.length ?? null;
   });
 
   const lab = useHost((host) => host.lab);
   const running = useHost((host) => host.members.filter((member) => member.process === 'running').length);
-  if (lab.status === 'starting' && !isListShown) {
+  if (lab.status === 'starting' && !isOnHome) {
     return (
       <span className="flex items-center gap-[5px]">
         <StatusGlyph of="starting" size={10} /> Starting {lab.plan.name}, {running} of {lab.plan.members.length} members
       </span>
     );
   }
-  if (lab.status === 'failed' && !isListShown) {
+  if (lab.status === 'failed' && !isOnHome) {
     return (
       <span className="flex items-center gap-[5px] text-dead">
         <StatusGlyph of="failed" size={10} /> {lab.plan.name} did not start
       </span>
     );
   }
-  if (lab.status === 'stopping' && !isListShown) return <span>Stopping {lab.plan.name}</span>;
-  if (count === null) return null;
-  return <span>{count === 0 ? 'No lab is running' : `${counted(count, 'lab is', 'labs are')} running`}</span>;
+  if (lab.status === 'stopping' && !isOnHome) return <span>Stopping {lab.plan.name}</span>;
+  if (labCount === null) return null;
+  return <span>{labCount === 0 ? 'No lab is running' : `${counted(labCount, 'lab is', 'labs are')} running`}</span>;
 }
 
 /** The age of a connection’s data in milliseconds. Null while it is fresh. */

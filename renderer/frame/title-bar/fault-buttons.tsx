@@ -16,7 +16,10 @@ import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { useNow } from '../../ui/use-now.ts';
 
-/** Returns text such as `crash kapacitor-2` or `cut 1–3`. */
+/**
+ * Such as `crash kapacitor-2` or `cut 1–3`. A link's fault has two `members`, and a member's fault has one. A fault
+ * of the inbox has its sender, or none if it is for all.
+ */
 function faultTitle(kind: ActiveFault['kind'], members: readonly string[]): string {
   const [a = '', b] = members;
   if (isInboxFault(kind)) return a === '' ? faultWord(kind) : `${faultWord(kind)} for ${a}`;

@@ -16,15 +16,13 @@ import { TitleButton } from './title-button.tsx';
 export function TabStrip(): ReactElement {
   const tabs = useTabs();
   const open = useTabsState((state) => state.tabs);
-  const isReturning = useTabsState(
-    ({ list }) => list?.clusters.some(({ usedAt }, index) => index > 0 || usedAt !== null) === true,
-  );
+  const isReturningUser = useTabsState(({ list }) => list !== null && hasUsedApp(list.clusters));
   const status = useHost((host) => host.lab.status);
   const cluster = useSession((state) => state.cluster);
-  const isListShown = useSession((state) => state.isListShown);
+  const isOnHome = useSession((state) => state.isListShown);
 
   const hasOneLab = open.length === 1 && open[0]?.isFilm === false;
-  const isFirstStart = hasOneLab && !isReturning && status !== 'running' && !isListShown;
+  const isFirstStart = hasOneLab && !isReturningUser && status !== 'running' && !isOnHome;
 
   return (
     <>
@@ -37,43 +35,48 @@ export function TabStrip(): ReactElement {
         <button
           type="button"
           role="tab"
-          aria-selected={isListShown || isFirstStart}
+          aria-selected={isOnHome || isFirstStart}
           aria-label="Home"
           onClick={() => !isFirstStart && goHome()}
-          className={tabClasses(isListShown || isFirstStart)}
+          className={tabClasses(isOnHome || isFirstStart)}
         >
           <Icon of={LayoutGrid} />
         </button>
         {!isFirstStart &&
-          open.map((tab) => <LabTab key={tab.name} tab={tab} isOn={!isListShown && tab.name === cluster} />)}
+          open.map((tab) => <LabTab key={tab.name} tab={tab} isActive={!isOnHome && tab.name === cluster} />)}
       </div>
       {!isFirstStart && <TitleButton label="New lab" icon={Plus} onClick={() => void tabs.create()} />}
     </>
   );
 }
 
-function tabClasses(isOn: boolean): string {
+/** A new installation has one lab, which has never been started. `usedAt` is a cluster's last start. */
+function hasUsedApp(clusters: readonly { readonly usedAt: number | null }[]): boolean {
+  return clusters.length > 1 || clusters.some(({ usedAt }) => usedAt !== null);
+}
+
+function tabClasses(isActive: boolean): string {
   return classes(
     'relative flex shrink-0 items-center gap-2 border-x px-3.5 font-medium whitespace-nowrap -outline-offset-2',
-    isOn ? 'border-line-1 bg-canvas' : 'border-transparent text-ink-2 hover:text-ink-1',
+    isActive ? 'border-line-1 bg-canvas' : 'border-transparent text-ink-2 hover:text-ink-1',
   );
 }
 
 const middleButton = 1;
 
-function LabTab({ tab, isOn }: { readonly tab: ClusterTab; readonly isOn: boolean }): ReactElement {
+function LabTab({ tab, isActive }: { readonly tab: ClusterTab; readonly isActive: boolean }): ReactElement {
   const tabs = useTabs();
   const connection = useTabsState(
     (state) => state.list?.clusters.find(({ name }) => name === tab.name)?.connection ?? null,
   );
-  const count = useTabsState((state) => state.tabs.length);
+  const tabCount = useTabsState((state) => state.tabs.length);
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    if (isOn) button.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-  }, [isOn]);
+    if (isActive) button.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [isActive]);
 
   const { icon, words } = describeTab(tab, connection);
-  const showsLabWord = connection === null && !tab.isFilm && count <= 4;
+  const showsLabWord = connection === null && !tab.isFilm && tabCount <= 4;
 
   const onClick = ({ target }: MouseEvent): void => {
     const isOnClose = target instanceof Element && target.closest('[data-close]') !== null;
@@ -86,15 +89,15 @@ function LabTab({ tab, isOn }: { readonly tab: ClusterTab; readonly isOn: boolea
       type="button"
       role="tab"
       ref={button}
-      aria-selected={isOn}
+      aria-selected={isActive}
       onClick={onClick}
       onKeyDown={({ key }) => key === 'Delete' && tabs.close(tab.name)}
       onAuxClick={(event) => event.button === middleButton && tabs.close(tab.name)}
-      className={tabClasses(isOn)}
+      className={tabClasses(isActive)}
     >
       <Spoken layout="through" name={[tab.name, ...words].join(', ')}>
         <span
-          className={classes('absolute top-0 right-[-1px] left-0 h-0.5', !isOn && 'opacity-70')}
+          className={classes('absolute top-0 right-[-1px] left-0 h-0.5', !isActive && 'opacity-70')}
           style={{ background: hueOf(tab) }}
         />
         <Icon of={icon} size={14} />
@@ -106,7 +109,7 @@ function LabTab({ tab, isOn }: { readonly tab: ClusterTab; readonly isOn: boolea
         {connection?.isProduction === true && <Chip tone="line">production</Chip>}
       </Spoken>
       {/* A tab may not contain a button. The keyboard closes it with Delete. */}
-      {count > 1 && (
+      {tabCount > 1 && (
         <span
           data-close
           aria-hidden="true"

@@ -25,6 +25,8 @@ export function TitleBar({ isLabOpen }: { readonly isLabOpen: boolean }): ReactE
   const isDark = useSession((state) => state.theme === 'dark');
   const hasFaults = useHost((host) => host.faults.length > 0);
   const isCrowded = useTabsState((state) => state.tabs.length > (hasFaults ? 2 : 3));
+
+  // On Linux, the desktop app hides its native menu bar in the dark theme, so a button opens the menu.
   const hasMenuButton = isDark && window.desktop !== undefined && /Linux/.test(navigator.userAgent);
 
   return (

@@ -10,13 +10,14 @@ export function OutlookBanner({ topic }: { readonly topic: string | null }): Rea
 
   const takeovers = outlook.takeovers.filter((takeover) => takeover.topic === topic);
   const [takeoverText] = takeoverTexts(takeovers);
+  const [firstLoss] = outlook.losses;
 
   return (
     <p className="pointer-events-none absolute top-3 left-3 max-w-56 rounded-md bg-raised px-3 py-2 text-xs text-ink-2 shadow-line">
       <b className="block font-semibold text-ink-1">
         Supposing <Named text={outlook.member} /> failed
       </b>
-      <Named text={[takeoverText, outlook.losses[0]].join(' ')} /> Nothing has been changed.
+      <Named text={[takeoverText, firstLoss].join(' ')} /> Nothing has been changed.
     </p>
   );
 }

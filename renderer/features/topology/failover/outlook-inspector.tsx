@@ -15,11 +15,11 @@ import { useFetchOutlook, useShownOutlook } from './shown-outlook.ts';
 const glyphs = { safe: 'alive', unsafe: 'failing', unknown: 'unknown' } as const;
 
 export function OutlookInspector({ name }: { readonly name: string }): ReactElement {
-  const [round, setRound] = useState(0);
+  const [askCount, setAskCount] = useState(0);
   const answering = useAnswering();
 
   // A new key asks the members again, on request or when one of them has come or gone.
-  return <Answer key={[round, ...answering].join()} name={name} onAgain={() => setRound(round + 1)} />;
+  return <Answer key={[askCount, ...answering].join()} name={name} onAgain={() => setAskCount(askCount + 1)} />;
 }
 
 function Answer({ name, onAgain }: { readonly name: string; readonly onAgain: () => void }): ReactElement {
@@ -42,7 +42,7 @@ function Answer({ name, onAgain }: { readonly name: string; readonly onAgain: ()
           <Sentences title="Who would take over" texts={takeoverTexts(outlook.takeovers)} />
           <Sentences title="What is already wrong" texts={outlook.unchanged} />
           <Sentences title="What is warming up" texts={outlook.notes ?? []} />
-          <Sentences title="What is uncertain" texts={[...outlook.doubts, unknowable]} />
+          <Sentences title="What is uncertain" texts={uncertainties(outlook.doubts)} />
           {outlook.tests.length > 0 && <OwnerTests tests={outlook.tests} />}
         </>
       )}
@@ -54,6 +54,11 @@ function Answer({ name, onAgain }: { readonly name: string; readonly onAgain: ()
       </div>
     </>
   );
+}
+
+/** The doubts about this answer, and then the standard sentence about what the app can never know. */
+function uncertainties(doubts: readonly string[]): readonly string[] {
+  return [...doubts, unknowable];
 }
 
 function Sentences({

@@ -19,8 +19,8 @@ export function OwnerTests({ tests }: { readonly tests: readonly HandlerTest[] }
   const [results, setResults] = useState<readonly TestResult[]>([]);
 
   const runTest = async (test: HandlerTest): Promise<TestResult> => {
-    const { error, ending } = await sendTest(test, { level: 'CRITICAL', isFollowedByOk: true });
-    return describeResult(test, error, ending?.error ?? null);
+    const { error: alertError, ending: okResult } = await sendTest(test, { level: 'CRITICAL', isFollowedByOk: true });
+    return describeResult(test, alertError, okResult?.error ?? null);
   };
 
   const runAll = async (): Promise<void> => {

@@ -23,6 +23,7 @@ export function useFetchOutlook(member: string): void {
     const currentHost = () => presentHost(feed.live.getState());
 
     const fetchOutlook = async (): Promise<void> => {
+      // A member's duties are the tasks that it runs, and the topics that it owns.
       const duties = await readDuties(member, currentHost(), async (name) => {
         const answer = await bridge.request('api.read', { member: name, path: getDuties.path });
         return answer.ok ? checkedAnswer(answer.value, getDuties) : answer;

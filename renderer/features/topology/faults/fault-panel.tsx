@@ -19,7 +19,9 @@ export function FaultPanel({ hasTwoColumns = false }: { readonly hasTwoColumns?:
   const listing = use(ShownReceivers);
 
   const state = useStable({ ...faultState(host, topic), bypassesInbox: bypassesInbox(listing) });
-  const receiver = listing === null || listing.receivers.length === 0 ? 'Inbox' : receiversTitle(listing);
+  const hasReceivers = listing !== null && listing.receivers.length > 0;
+  const receiver = hasReceivers ? receiversTitle(listing) : 'Inbox';
+
   return <Switches state={state} hasTwoColumns={hasTwoColumns} receiver={receiver} />;
 }
 
@@ -145,6 +147,7 @@ function ReceiverGroup({
   // Even if no alert uses the inbox, the chooser must lead to a fault that is on for one member.
   const hasChooser = !isBypassed || state.faults.some(({ kind }) => isInboxFault(kind));
 
+  // Without a sender, the faults apply to all members.
   const label = targets.sender === null ? 'Faults for the inbox' : `Faults for the inbox, when ${targets.sender} sends`;
 
   const title = (

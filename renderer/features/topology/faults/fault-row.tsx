@@ -25,7 +25,12 @@ interface FaultRowProps {
 }
 
 export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
+  // `refusal` says why the switch can't be used now. `valueText` is null for a fault without a value, such as a
+  // crash.
   const { name, isOn, refusal, pending, error, valueText } = row;
+  const isRefused = refusal !== null;
+  const isPending = pending !== null;
+
   const id = useId();
   const toggle = useRef<HTMLButtonElement>(null);
   const [isEditing, setEditing] = useState(false);
@@ -33,7 +38,7 @@ export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
   const onKey = (event: KeyboardEvent): void => {
     if (event.key === 'Enter' && valueText !== null) {
       event.preventDefault();
-      setEditing(refusal === null);
+      setEditing(!isRefused);
     } else if (hasMod(event) && event.key === 'c') {
       event.preventDefault();
       void copyCommand(row);
@@ -52,7 +57,7 @@ export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
           htmlFor={id}
           className={classes('flex h-full flex-1 items-center gap-[9px] pl-2 whitespace-nowrap', isOn && 'font-[550]')}
         >
-          <Icon of={faultIcons[row.id]} className={classes(quietInk, refusal !== null && 'opacity-50')} />
+          <Icon of={faultIcons[row.id]} className={classes(quietInk, isRefused && 'opacity-50')} />
           {isShort && row.id === 'split' ? <Spoken name={name}>Partition</Spoken> : name}
         </label>
         {valueText === null ? (
@@ -73,15 +78,15 @@ export function FaultRow({ row, board, isShort }: FaultRowProps): ReactElement {
           type="button"
           role="switch"
           aria-checked={isOn}
-          aria-busy={pending !== null || undefined}
-          aria-disabled={refusal !== null || pending !== null || undefined}
+          aria-busy={isPending || undefined}
+          aria-disabled={isRefused || isPending || undefined}
           aria-keyshortcuts={letter}
           title={refusal ?? keyHint}
           onClick={row.flip}
           onKeyDown={onKey}
-          className={classes('flex h-7 shrink-0 items-center rounded-sm px-2', refusal !== null && 'opacity-35')}
+          className={classes('flex h-7 shrink-0 items-center rounded-sm px-2', isRefused && 'opacity-35')}
         >
-          <SwitchTrack position={pending === null ? position : 'pending'} fill="bg-fault" />
+          <SwitchTrack position={isPending ? 'pending' : position} fill="bg-fault" />
         </button>
       </div>
       {error !== null && (
@@ -148,6 +153,7 @@ function ValueEditor({ row, board, isShort, isOpen, onOpenChange, focusSwitch }:
   );
 }
 
+/** Copies the command line that would flip this switch. */
 async function copyCommand(row: SwitchRow): Promise<void> {
   const command = changeCommand(flipOf(row));
   const isCopied = await copyText(command);

@@ -27,7 +27,8 @@ export function letterOf(id: SwitchId): string | undefined {
 
 export function onPanelKey(event: KeyboardEvent<HTMLElement>, board: Switchboard, actions: Actions): void {
   const { target, currentTarget: panel, key } = event;
-  if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || !(target instanceof Element)) return;
+  const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
+  if (event.defaultPrevented || hasModifier || !(target instanceof Element)) return;
 
   // React also passes on the keys of editors and dropdowns, which lie outside the groups.
   const group = switchGroups.find((id) => target.closest(`[data-group="${id}"]`) !== null);
@@ -82,26 +83,28 @@ function faultAction(
   const allRows = Object.values(rows).flat();
   const findRow = (id: SwitchId) => allRows.find((row) => row.id === id);
 
-  // A member's number cuts the link towards that member.
+  // A member's number cuts the link towards that member. `there` is from the link's first end to its second.
   const linkEnds = targets.link?.map(numberOf) ?? [];
   if (group === 'link' && linkEnds.includes(key)) {
     return () => cutOneWay(findRow('cut'), key === linkEnds[0] ? 'back' : 'there');
   }
+
+  const isOnlyMember = targets.link === null;
 
   switch (key) {
     case 'A':
       return () => setClock(findRow('clock'), 'ahead');
     case 'B':
       return () => setClock(findRow('clock'), 'behind');
-    case 'I':
+    case 'I': // Isolate the member.
       return () => findRow('split')?.switchOn({ split: 'member' });
-    case 'R':
+    case 'R': // Run it again.
       return () => switchOff(rows.member.filter(({ id }) => id === 'crash' || id === 'freeze' || id === 'stop'));
-    case 'H':
+    case 'H': // Heal.
       if (group === 'member') return () => void actions.healMember(targets.member);
       return () => switchOff(rows[group]);
     case 'DELETE':
-      if (group !== 'member' || targets.link === null) return undefined;
+      if (group !== 'member' || isOnlyMember) return undefined;
       return () => actions.removeMember(targets.member);
     default:
       return allRows.find(({ id }) => letters[id] === key)?.flip;

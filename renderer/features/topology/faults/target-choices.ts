@@ -35,6 +35,7 @@ export function linkChoices({ state, targets }: Switchboard): readonly Choice[] 
   }));
 }
 
+/** The members whose alerts a fault of the receiver can affect. The first choice, null, stands for all of them. */
 export function senderChoices({ state, targets }: Switchboard): readonly Choice[] {
   return [null, ...state.members].map((sender) => ({
     name: `for ${sender ?? 'all members'}`,

@@ -27,6 +27,7 @@ export interface SwitchRow extends FaultSwitch {
   readonly switchOn: (part: Partial<FaultValues>) => void;
 }
 
+/** `split` is the network partition. */
 export const switchGroups = ['member', 'link', 'split', 'receiver'] as const;
 export type SwitchGroup = (typeof switchGroups)[number];
 
@@ -69,6 +70,7 @@ export function useSwitchboard(state: FaultState): Switchboard {
   const targets = faultTargets(state, chosen);
   const { member, link, sender } = targets;
 
+  // A lab with one member has no link, and can't be partitioned.
   const rows = {
     member: toRows({ member }, memberSwitches(state, member, values)),
     link: link === null ? [] : toRows({ link }, linkSwitches(state, link, values)),
@@ -86,8 +88,10 @@ interface RowContext {
   readonly actions: Actions;
 }
 
+/** Adds the user's actions to a switch. A switch with a `refusal` can't be used now, and sends nothing. */
 function switchRow(fault: FaultSwitch, { target, attempt, setAttempt, actions }: RowContext): SwitchRow {
   const { pending = null, error = null, wasOn } = attempt;
+  const hasMovedSinceError = wasOn !== fault.isOn;
 
   const send = async (changes: readonly FaultChange[]): Promise<void> => {
     if (fault.refusal !== null) return;
@@ -109,7 +113,8 @@ function switchRow(fault: FaultSwitch, { target, attempt, setAttempt, actions }:
 
   const switchOn = (part: Partial<FaultValues>): void => {
     const newValues = saveValues(part);
-    void send(fault.on(newValues));
+    const changes = fault.on(newValues);
+    void send(changes);
   };
 
   const flip = (): void => {
@@ -119,7 +124,7 @@ function switchRow(fault: FaultSwitch, { target, attempt, setAttempt, actions }:
   return {
     ...fault,
     pending,
-    error: wasOn === fault.isOn ? error : null,
+    error: hasMovedSinceError ? null : error,
     flip,
     switchOn,
     edit: fault.isOn ? switchOn : saveValues,

@@ -108,6 +108,7 @@ function LossFields(props: ValueFieldsProps): ReactElement {
   );
 }
 
+/** Chooses the direction of a link's fault. `there` is from the link's first member to its second. */
 function DirectionField({
   kind,
   row: { values, edit },
@@ -189,6 +190,7 @@ interface AmountProps {
  * faults of 3 and 35 first.
  */
 function Amount({ label, value, range: [least, most], onChange, onDone }: AmountProps): ReactElement {
+  // Null while the field shows `value`, and nothing typed is waiting to be passed on.
   const [typed, setTyped] = useState<string | null>(null);
   const isValid = typed === null || (typed.trim() !== '' && Number(typed) >= least && Number(typed) <= most);
 

@@ -126,6 +126,8 @@ function MatrixCell({ cell, density }: { readonly cell: Cell; readonly density: 
       </td>
     );
   }
+
+  // The observer responds, but has no view of this member.
   if (cell.kind === 'none') return <td className={classes(base, 'text-ink-3')}>{isSmall ? '' : '–'}</td>;
 
   return (

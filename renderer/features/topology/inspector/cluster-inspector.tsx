@@ -43,7 +43,10 @@ function Sections({ sideCount }: SidesProps): ReactElement {
 
   if (!isLab) return sideCount === 0 ? <UnreachableSections /> : <ConnectionSections />;
   if (sideCount === 0) return <DownSections />;
-  return isOneCluster && sideCount > 1 ? <SplitSections /> : <LabSections />;
+
+  // Members that have formed separate clusters are on several sides too, but no partition keeps them apart.
+  const isPartitioned = isOneCluster && sideCount > 1;
+  return isPartitioned ? <SplitSections /> : <LabSections />;
 }
 
 function StateChip({ sideCount }: SidesProps): ReactElement | null {
@@ -78,6 +81,8 @@ function LabSections(): ReactElement {
 function SettingsSection(): ReactElement {
   const plan = useHost((host) => host.lab.plan);
   const redundancy = useHost(redundancyInEffect);
+
+  // The note says why a chosen value is not in effect. In an exercise, the student must find that out.
   const note = useHost((host) => (host.exercise === undefined ? settingsNote(host) : ''));
 
   return (
@@ -94,7 +99,7 @@ function SettingsSection(): ReactElement {
 }
 
 function ConnectionSections(): ReactElement {
-  const lacksMembers = useLacks('members');
+  const lacksMemberList = useLacks('members');
   const areOriginals = useAreOriginals();
 
   return (
@@ -102,7 +107,7 @@ function ConnectionSections(): ReactElement {
       {areOriginals ? <OriginalSections /> : <MembersSection />}
       <Rates />
       <FoldedDetails title="Gossip and owners" hasGossip={!areOriginals}>
-        {!lacksMembers && <BeliefSection />}
+        {!lacksMemberList && <BeliefSection />}
         {!areOriginals && <TopicSection />}
       </FoldedDetails>
     </>

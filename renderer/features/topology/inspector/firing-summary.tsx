@@ -37,6 +37,7 @@ export function FiringSummary(): ReactElement {
 }
 
 function firingTitle({ alerts, unreadOpen, isWhole }: ClusterFiring): string {
+  // `unreadOpen` has the topics that are firing, but whose alerts have not been read. Each has at least one.
   const count = (alerts?.length ?? 0) + unreadOpen.length;
   if (count === 0) return isWhole ? 'Nothing is firing' : 'It is not known yet what is firing';
 
@@ -45,7 +46,10 @@ function firingTitle({ alerts, unreadOpen, isWhole }: ClusterFiring): string {
 
 /** Such as `24 from dead_host, 9 from five other tasks`. An original names only the topics. */
 function describeOrigins(alerts: readonly Firing[]): string {
-  const origin = alerts.every(({ task }) => task) ? 'task' : 'topic';
+  const areTasksKnown = alerts.every(({ task }) => task);
+  const origin = areTasksKnown ? 'task' : 'topic';
+
+  // A script's own topic is always shown as its task.
   const groups = grouped(alerts, (alert) => taskOfTopic(alert.topic) ?? alert[origin]);
   const sizes = Array.from(groups, ([name, group]) => ({ name, count: group.length }));
   sizes.sort((a, b) => b.count - a.count);

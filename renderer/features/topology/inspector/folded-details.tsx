@@ -74,6 +74,7 @@ function GossipSection(): ReactElement {
 }
 
 function Sparkline({ counts }: { readonly counts: readonly number[] }): ReactElement {
+  // The picture is 312 by 44 units. Its line runs between the heights 41, for no probes, and 5.
   const highest = Math.max(3, ...counts);
   const stepPx = 312 / (counts.length - 1);
 

@@ -52,6 +52,8 @@ function LabTabs({ isWide }: InspectorProps): ReactElement {
 
 function ConnectionTabs(): ReactElement {
   const tabs = useDetailsTab();
+
+  // Only causes count (`roots`), without their consequences and without notes.
   const count = useVerdict(({ roots }) => roots.filter(isTrouble).length);
 
   const label = <>Problems {count > 0 && <span className="num ml-1 font-normal text-ink-2">{count}</span>}</>;

@@ -16,7 +16,7 @@ import { LoadingPanel } from '../../../ui/panels.tsx';
 import { BeliefSection } from './belief-matrix.tsx';
 
 export function JournalPanel(): ReactElement {
-  const [hasRoutine, setRoutine] = useState(false);
+  const [showsRoutine, setShowsRoutine] = useState(false);
   const isReading = useMoment((moment) => moment.isReading);
 
   return (
@@ -31,12 +31,12 @@ export function JournalPanel(): ReactElement {
           iconSize={15}
           aria-label="Show routine entries, such as probes"
           title="Show routine entries, such as probes"
-          aria-pressed={hasRoutine}
-          onClick={() => setRoutine(!hasRoutine)}
-          className={classes('ml-auto', hasRoutine && 'bg-press')}
+          aria-pressed={showsRoutine}
+          onClick={() => setShowsRoutine(!showsRoutine)}
+          className={classes('ml-auto', showsRoutine && 'bg-press')}
         />
       </div>
-      {isReading ? <LoadingPanel what="Reading the journal" /> : <Lines hasRoutine={hasRoutine} />}
+      {isReading ? <LoadingPanel what="Reading the journal" /> : <Lines showsRoutine={showsRoutine} />}
       <div className="shrink-0 border-t border-line-1">
         <BeliefSection />
       </div>
@@ -52,15 +52,16 @@ function scrollToMiddle(marker: HTMLLIElement | null): void {
   marker?.scrollIntoView?.({ block: 'center' });
 }
 
-function Lines({ hasRoutine }: { readonly hasRoutine: boolean }): ReactElement {
+function Lines({ showsRoutine }: { readonly showsRoutine: boolean }): ReactElement {
+  // The film is the lab's recorded history. It is null until it has been read.
   const { film } = useLab().feed.replay;
   const at = useMoment((moment) => moment.at) ?? 0;
   const host = useWorldNow((world) => world.host);
   const statusLog = useWorldNow((world) => world.statusLog);
 
   const lines = useMemo(
-    () => (film === null || host === null ? [] : journalAround({ film, host, statusLog }, at, hasRoutine)),
-    [film, host, statusLog, at, hasRoutine],
+    () => (film === null || host === null ? [] : journalAround({ film, host, statusLog }, at, showsRoutine)),
+    [film, host, statusLog, at, showsRoutine],
   );
 
   const earlierLines = lines.filter((line) => line.at <= at);
@@ -72,7 +73,7 @@ function Lines({ hasRoutine }: { readonly hasRoutine: boolean }): ReactElement {
         <Line key={line.key} line={line} />
       ))}
       <li
-        key={`${at} ${hasRoutine}`}
+        key={`${at} ${showsRoutine}`}
         ref={scrollToMiddle}
         aria-label="Moment shown"
         className="flex h-[22px] items-center gap-2 pl-4"

@@ -10,6 +10,7 @@ import { useNow } from '../../../ui/use-now.ts';
 const mostLosses = 3;
 
 export function LossesSection(): ReactElement | null {
+  // `takenAway` has the query for such events, and its `in` turns the members' answers into one list of sentences.
   const pages = useMemberEvents(takenAway.query, 10_000);
   const now = useNow(5000);
 

@@ -74,6 +74,7 @@ function Chips({ facts }: { readonly facts: MemberFacts }): ReactElement {
   );
 }
 
+/** The time that a suspected member has left. */
 function Countdown({ from, until }: { readonly from: number; readonly until: number }): ReactElement {
   const now = useNow(100);
   const left = Math.max(0, until - now);
@@ -135,14 +136,18 @@ function WhySection({ facts }: { readonly facts: MemberFacts }): ReactElement | 
 
 function Foot({ facts: { name, process, badge } }: { readonly facts: MemberFacts }): ReactElement {
   const actions = useActions();
-  const held = useHeldAlert(name);
+  // The alert that this member is waiting to take over, or has just taken over.
+  const heldAlert = useHeldAlert(name);
   const isLab = useIsLab();
   const hasOthers = useHost((host) => host.members.length > 1);
   const hasFault = useHost((host) => host.faults.some(({ members }) => members.includes(name)));
 
+  // A badge, such as `crashed`, marks a process that doesn't run normally.
+  const canHeal = isLab && process !== 'starting' && (hasFault || badge !== null);
+
   return (
     <div className="sticky bottom-0 mt-auto flex flex-wrap items-center gap-1.5 border-t border-line-1 bg-raised py-2.5 pr-2 pl-4">
-      {isLab && process !== 'starting' && (hasFault || badge !== null) && (
+      {canHeal && (
         <Button look="primary" icon={Undo2} spokenName={`Heal ${name}`} onClick={() => actions.healMember(name)}>
           Heal
         </Button>
@@ -150,8 +155,8 @@ function Foot({ facts: { name, process, badge } }: { readonly facts: MemberFacts
       {!isLab && <OutlookButton name={name} />}
       {isLab && <Button icon={ScrollText} bare aria-label="Log" title="Log" onClick={() => openLog(name)} />}
       <Button icon={SquareTerminal} bare aria-label="Terminal" title="Terminal" onClick={() => openTerminal(name)} />
-      {held !== null && (
-        <Button icon={Route} onClick={() => openAlert(held.key)}>
+      {heldAlert !== null && (
+        <Button icon={Route} onClick={() => openAlert(heldAlert.key)}>
           Follow this alert
         </Button>
       )}

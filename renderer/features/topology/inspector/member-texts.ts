@@ -5,6 +5,7 @@ import { age, bytes, counted, percent } from '../../../state/selectors/words.ts'
 interface OwnedTopic {
   readonly topic: string;
   readonly handlers: number;
+  /** The member's place among the topic's owners. The first has 0. */
   readonly rank: number;
 }
 

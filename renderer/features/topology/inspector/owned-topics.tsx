@@ -15,12 +15,13 @@ export function OwnedTopicsSection({ name }: { readonly name: string }): ReactEl
   const host = useWorld((world) => world.host);
   if (host === null) return null;
 
-  const waits = allWaits(host);
+  const heldEvents = allWaits(host);
   const isRunning = memberOf(host.members, name)?.process === 'running';
 
   const owned = host.topics.flatMap((topic) => {
     const rank = ranksOf(host, topic)[name];
-    return rank === undefined ? [] : [{ topic: topic.topic, handlers: topic.handlers, rank }];
+    const isOwner = rank !== undefined;
+    return isOwner ? [{ topic: topic.topic, handlers: topic.handlers, rank }] : [];
   });
 
   if (owned.length === 0) {
@@ -36,7 +37,7 @@ export function OwnedTopicsSection({ name }: { readonly name: string }): ReactEl
       <ul aria-label="Owned topics" tabIndex={0} className="max-h-64 overflow-y-auto">
         <VisibleRows as="li" rows={owned} keyOf={({ topic }) => topic} rowPx={24}>
           {(row, place, index) => {
-            const duty = describeDuty({ name, isRunning }, row, waits);
+            const duty = describeDuty({ name, isRunning }, row, heldEvents);
             return (
               <li {...place} {...positionIn(owned, index)} className="flex h-6 items-center gap-2 text-xs">
                 <RoundFigure>{rankWord(row.rank)}</RoundFigure>

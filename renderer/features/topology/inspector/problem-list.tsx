@@ -93,7 +93,8 @@ function ProblemItem({
   const now = useNow(5000);
   const memberCount = useHost((host) => host.members.length);
 
-  const where = members.length === memberCount && memberCount > 1 ? 'All members' : inList(members);
+  const isEverywhere = members.length === memberCount && memberCount > 1;
+  const where = isEverywhere ? 'All members' : inList(members);
   const facts = [where, since !== null && `since ${dayAndTime(since, now)}`].filter(Boolean);
 
   return (
@@ -155,7 +156,10 @@ function Consequences({ problems }: { readonly problems: readonly Problem[] }): 
   );
 }
 
-/** The evidence, what to do, and the tasks. The problems are all of one kind. */
+/**
+ * The evidence, what to do, and the tasks. The problems are all of one kind. `hasEffect` adds the sentence about
+ * their effect, which a list of consequences would only repeat.
+ */
 function Explanation({
   problems,
   hasEffect,
@@ -163,9 +167,13 @@ function Explanation({
   const [first] = problems;
   const { code, weight, text, subjects, effect, remedy } = first;
   const evidence = problemEvidence(first);
-  const { ids } = affectedTasks(problems);
+  const { ids: taskIds } = affectedTasks(problems);
+  const hasTasks = taskIds.length > 0;
+  const hasAdvice = effect + remedy !== '';
+
+  // A subject may have parts, as in `TOPIC/HANDLER`. Subjects are listed unless the text or the task rows name them.
   const subjectParts = subjects.flatMap((subject) => subject.split('/'));
-  const hasUnnamedSubjects = ids.length === 0 && subjectParts.some((part) => !text.includes(part));
+  const hasUnnamedSubjects = !hasTasks && subjectParts.some((part) => !text.includes(part));
   const [handler] = handlerProblems(problems);
 
   return (
@@ -175,7 +183,7 @@ function Explanation({
           <Named text={evidence} />
         </p>
       )}
-      {effect + remedy !== '' && (
+      {hasAdvice && (
         <p>
           {hasEffect && effect} {remedy}
         </p>
@@ -185,13 +193,13 @@ function Explanation({
           It concerns <Named text={subjects.join(', ')} />.
         </p>
       )}
-      {handler !== undefined && ids.length === 0 && (
+      {handler !== undefined && !hasTasks && (
         <LinkRow icon={Split} text={handler.topic} onClick={() => openTopic(handler.topic)} />
       )}
-      {ids.length > 0 && <TaskRows ids={ids} />}
+      {hasTasks && <TaskRows ids={taskIds} />}
       {weight !== 'note' && mayBeIntended.has(code) && (
         <div className="empty:hidden">
-          <IntendedButton tasks={ids} />
+          <IntendedButton tasks={taskIds} />
         </div>
       )}
     </>
@@ -199,6 +207,7 @@ function Explanation({
 }
 
 function TaskRows({ ids }: { readonly ids: readonly string[] }): ReactElement {
+  // Only a rule that Chronograf has made has a name apart from its ID, so names are read only if there is one.
   const ruleName = useRuleNames(ids.some(isFromChronograf));
   const tasks = ids.map((id) => ({ id, name: ruleName(id) })).sort((a, b) => a.name.localeCompare(b.name));
 

@@ -17,6 +17,7 @@ const isAboutSample = ({ code, subjects }: Problem): boolean =>
   code === 'task-disabled' && subjects.join() === 'cpu_inline';
 
 export function ProblemsSection(): ReactElement | null {
+  // The roots are the problems that no other problem has caused.
   const roots = useVerdict((verdict) => verdict.roots).filter((root) => !isAboutSample(root));
   if (roots.length === 0) return null;
 

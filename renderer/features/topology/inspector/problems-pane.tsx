@@ -13,7 +13,9 @@ import { UnreachableSections } from './unreachable-sections.tsx';
 export function ProblemsPane(): ReactElement {
   const roots = useVerdict((verdict) => verdict.roots);
   const areOriginals = useAreOriginals();
-  const isReached = useAnswering().length > 0;
+  const isAnyResponding = useAnswering().length > 0;
+
+  // An original sends no report, so the app surveys it: it reads its tasks and figures through the API.
   const isSurveyed = useHost(({ members }) =>
     members.every(({ process, survey }) => process !== 'running' || survey?.error === null),
   );
@@ -22,18 +24,18 @@ export function ProblemsPane(): ReactElement {
   const isSaidElsewhere = (code: string): boolean => code === 'no-report' && areOriginals && isSurveyed;
   const problems = roots.filter(({ code, weight }) => weight !== 'note' && !isSaidElsewhere(code));
   const notes = roots.filter(({ weight }) => weight === 'note');
-  const noProblem = areOriginals ? 'None was found.' : 'None. Data arrives, tasks run, and no handler is behind.';
+  const noProblemText = areOriginals ? 'None was found.' : 'None. Data arrives, tasks run, and no handler is behind.';
 
   return (
     <>
       <div className="border-b border-line-1">
         {problems.length === 0 ? (
-          <p className="px-4 py-3 text-ink-2">{noProblem}</p>
+          <p className="px-4 py-3 text-ink-2">{noProblemText}</p>
         ) : (
           <ProblemList problems={problems} mostShown={10} fillsPane />
         )}
       </div>
-      {isReached ? <FiringSummary /> : <UnreachableSections />}
+      {isAnyResponding ? <FiringSummary /> : <UnreachableSections />}
       <Section className="empty:hidden">
         {/* The app has not watched an original for long, so missing data is only a note, and must not be overlooked. */}
         <ProblemNotes notes={notes} isOpen={areOriginals} />

@@ -17,6 +17,8 @@ export function ProcessSection({
 }): ReactElement {
   const now = useNow(1000);
   const report = member.process === 'running' ? member.report : null;
+
+  // A lab measures its own processes. A connection has only the member's report.
   const load = useHost(({ processes }) => processes.find(({ name }) => name === member.name));
   const { cpu = null, memoryBytes = null } = load ?? report ?? {};
 

@@ -25,7 +25,10 @@ export function ReachSection({ name }: { readonly name: string }): ReactElement 
   const { url, report, nextTryAt } = reach;
   const checks = <Checks connection={connection} url={url} report={report} />;
 
-  if (report.cause === null) {
+  // `cause` explains why a check has failed.
+  const havePassed = report.cause === null;
+
+  if (havePassed) {
     const note = member?.process === 'running' && `passed in ${measured(reportMs(report))}`;
     return (
       <Section className="py-1!">
@@ -71,7 +74,8 @@ function Checks({ connection, url, report }: ChecksProps): ReactElement {
 
   // The command is offered only where it works as it stands.
   const needsOnlyUrl = login === 'none' && ca === null && certificate === null && tunnel === null;
-  const hasCommand = needsOnlyUrl && !connection.lacks.includes('members');
+  const hasMemberList = !connection.lacks.includes('members');
+  const hasCommand = needsOnlyUrl && hasMemberList;
   const command = `kapacitorctl member list -url ${shellWord(withoutSecret(url))}`;
 
   return (

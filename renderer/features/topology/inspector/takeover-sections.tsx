@@ -20,12 +20,14 @@ import { TopicSection } from './topic-section.tsx';
 
 /** The alert that this owner is waiting to take over, or has just taken over. */
 export function useHeldAlert(name: string): AlertRecord | null {
+  // `arrival` is the topic's latest delivery.
   const { owners, arrival } = useTopicScene();
   const owner = owners.find((candidate) => candidate.name === name);
 
   const hasTakenOver = owner !== undefined && owner.tookOver !== null;
   const takenKey = hasTakenOver ? arrival?.key : undefined;
-  const key = owner?.wait?.key ?? takenKey;
+  const awaitedKey = owner?.wait?.key;
+  const key = awaitedKey ?? takenKey;
 
   return useWorld(({ host }) => host?.alerts.find((alert) => alert.key === key) ?? null);
 }

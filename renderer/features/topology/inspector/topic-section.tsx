@@ -20,7 +20,9 @@ export function TopicSection(): ReactElement | null {
   const { owners } = useTopicScene();
   const topic = host === null ? null : shownTopic(host, wanted);
   if (host === null || topic === null) return null;
-  if (taskOfTopic(topic.topic) !== undefined)
+
+  const isScriptTopic = taskOfTopic(topic.topic) !== undefined;
+  if (isScriptTopic)
     return (
       <Section title="Handlers in the script">
         <p className="text-xs text-ink-2">This rule has no owners. Each member that runs it sends its alerts.</p>

@@ -12,11 +12,13 @@ import { useNow } from '../../../ui/use-now.ts';
 
 export function UnreachableSections(): ReactElement {
   const { bridge } = useLab();
+  // For each member: the `report` of its last connection checks, if they have run, and when they run again.
   const reach = useHost((host) => host.connection?.reach) ?? [];
   const now = useNow(1000);
 
   const causes = [...new Set(reach.flatMap(({ report }) => report?.cause ?? []))];
   const nextTryAt = Math.min(...reach.flatMap((member) => member.nextTryAt ?? []));
+  const willRetry = nextTryAt < Infinity;
   const reports = reach.flatMap(({ report }) => (report === null ? [] : reportText(report)));
 
   return (
@@ -38,7 +40,7 @@ export function UnreachableSections(): ReactElement {
         title="Connection checks"
         note={
           <span className="flex items-center gap-1">
-            {nextTryAt < Infinity && `retrying in ${age(nextTryAt - now)}`}
+            {willRetry && `retrying in ${age(nextTryAt - now)}`}
             {reports.length > 0 && <CopyButton label="Copy report" text={reports.join('\n\n')} />}
           </span>
         }

@@ -30,9 +30,12 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
   const stage = useRef<HTMLDivElement>(null);
   const layer = useRef<HTMLDivElement>(null);
   const model = useMapModel(size);
+
+  // If the previous screen showed the members too, they glide here from where they were.
   useLayoutEffect(() => {
     if (stage.current !== null) glideFromPlaces(stage.current);
   }, []);
+
   const { isNarrow } = useFrame();
   const { view, zoom, fit } = useMapView(stage);
   const isGossipShown = useSession((state) => state.isGossipShown);
@@ -43,7 +46,9 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
   const { links, highlighted, isSelected } = useShownLinks(model, hovered);
   const focus = useMapFocus({ model, links, stage, onMenu: openMenu });
 
-  const hasLegend = !isNarrow && model.places.kind !== 'row' && model.places.kind !== 'rows';
+  // A map that is low lays its members out in rows, and has no room for a legend.
+  const isInRows = model.places.kind === 'row' || model.places.kind === 'rows';
+  const hasLegend = !isNarrow && !isInRows;
 
   return (
     <div

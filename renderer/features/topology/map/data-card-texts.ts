@@ -49,6 +49,7 @@ export function remoteDataText(members: HostState['members']): string {
   const running = members.filter(({ process }) => process === 'running');
   const taskCounts = running.flatMap(({ report }) => report?.tasks ?? []);
 
+  // Of a member's `running` tasks, `fed` counts those that have lately got a point.
   if (taskCounts.every((tasks) => tasks.running === 0)) return 'not reported';
   return taskCounts.some(({ fed }) => fed > 0) ? 'arriving' : 'none lately';
 }

@@ -14,8 +14,6 @@ export function DragMarks({
   readonly drag: Drag;
   readonly model: Pick<MapModel, 'spots' | 'places'>;
 }): ReactElement | null {
-  const home = drag.kind === 'member' ? model.spots.get(drag.name) : undefined;
-  const { radius } = model.places;
   if (drag.kind === 'across') {
     return (
       <path
@@ -27,7 +25,13 @@ export function DragMarks({
       />
     );
   }
-  if (drag.kind !== 'member' || home === undefined) return null;
+
+  // A drag along a link is drawn by the link itself.
+  if (drag.kind !== 'member') return null;
+
+  const { radius } = model.places;
+  const home = model.spots.get(drag.name);
+  if (home === undefined) return null;
 
   return (
     <g pointerEvents="none">

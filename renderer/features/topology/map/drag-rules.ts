@@ -31,6 +31,7 @@ const outwardPx = 60;
 
 const distance = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y);
 
+/** Null while the movement is still a click. */
 export function dragAcross({ links, spots }: DragTargets, from: Point, to: Point): Drag | null {
   if (distance(from, to) < shortestDragPx) return null;
 
@@ -57,6 +58,7 @@ export function dragAlong({ spots }: DragTargets, link: LinkFacts, from: Point, 
   return { ...undecided, towards: pulledPx > 0 ? 'there' : 'back' };
 }
 
+/** Null while the movement is still a click, or if the member has gone. */
 export function dragMember({ spots, center }: DragTargets, name: string, from: Point, to: Point): Drag | null {
   const home = spots.get(name);
   if (home === undefined || distance(from, to) < shortestDragPx) return null;

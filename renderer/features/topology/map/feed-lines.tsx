@@ -6,6 +6,7 @@ import type { MemberFacts } from '../../../state/selectors/members.ts';
 import { inWords } from '../../../state/selectors/words.ts';
 import type { MapModel } from './use-map-model.ts';
 
+/** `places.data` is where the data card is. It is null if the layout has no room for the card. */
 export function FeedLines({ model }: { readonly model: MapModel }): ReactElement | null {
   const { data, kind } = model.places;
   if (data === null) return null;
@@ -39,8 +40,11 @@ function SingleFeeds({ model: { members, places, spots, isLost }, data }: FeedPr
   const curveTo = ({ name }: MemberFacts): string => {
     const at = spots.get(name) ?? places.center;
     const end = at.x - radius - 14;
+    const isLevel = Math.abs(at.y - data.y) < 2;
+    if (isLevel) return `M${from} ${data.y}H${end}`;
+
+    // The curves leave the card a little apart, each on the side of its member.
     const start = data.y + (at.y - data.y) * 0.11;
-    if (Math.abs(at.y - data.y) < 2) return `M${from} ${data.y}H${end}`;
 
     const turn = (from + end) / 2;
     return `M${from} ${start}C${turn} ${start} ${turn} ${at.y} ${end} ${at.y}`;
@@ -50,6 +54,7 @@ function SingleFeeds({ model: { members, places, spots, isLost }, data }: FeedPr
     <g aria-hidden="true" fill="none">
       {members.map((member) => {
         const isFlowing = member.isFed && !isLost;
+        const hasDot = isFlowing && !places.label.isLow;
         const at = spots.get(member.name) ?? places.center;
 
         return (
@@ -60,7 +65,7 @@ function SingleFeeds({ model: { members, places, spots, isLost }, data }: FeedPr
               strokeWidth="1.5"
               {...(isFlowing ? {} : dots)}
             />
-            {isFlowing && !places.label.isLow && (
+            {hasDot && (
               <circle
                 cx={at.x - radius - (places.kind === 'column' ? 22 : 42)}
                 cy={at.y}
@@ -88,7 +93,8 @@ function SharedFeed({ model: { places, members, isLost }, data }: FeedProps): Re
 
   const isFlowing = !isLost && members.some((member) => member.isFed);
 
-  // A member's label on its left side would lie where the arrow's words go.
+  // A member's label on its left side would lie where the arrow's words go. `text` is the label's
+  // direction from its member, so an `x` of -1 is straight left.
   const hasLabelInTheWay = [...spots.values()].some((spot) => spot.text.x <= -0.99);
   const hasRoom = end - from > 76 && !hasLabelInTheWay;
   const hasWords = hasRoom && members.length > 1 && (kind === 'circle' || kind === 'row');

@@ -17,7 +17,10 @@ interface PulsesProps {
  * link's label or the topic label in the centre of the map.
  */
 export function Pulses({ model: { places, spots, middleOf }, links, size }: PulsesProps): ReactElement {
-  const markedLinks = links.filter((link) => link.sign !== null || (link.label !== null && places.kind === 'triangle'));
+  const hasFaultIcon = (link: LinkFacts): boolean => link.sign !== null;
+  const hasLabel = (link: LinkFacts): boolean => link.label !== null && places.kind === 'triangle';
+
+  const markedLinks = links.filter((link) => hasFaultIcon(link) || hasLabel(link));
   const covered = markedLinks.map(middleOf);
   if (places.kind === 'circle') covered.push(places.center);
 

@@ -18,7 +18,9 @@ export const cardLine = 'num block overflow-hidden text-xs text-ellipsis whitesp
 export function inboxOutline({ mayDouble, owners }: TopicScene, hasFault: boolean): string {
   if (hasFault) return 'shadow-[inset_0_0_0_2px_var(--kl-fault)]';
   if (mayDouble) return 'shadow-[inset_0_0_0_1.5px_var(--kl-suspect)]';
-  return owners.some((owner) => owner.tookOver !== null) ? 'shadow-[inset_0_0_0_2px_var(--kl-ink-1)]' : 'shadow-line';
+
+  const hasTakeover = owners.some((owner) => owner.tookOver !== null);
+  return hasTakeover ? 'shadow-[inset_0_0_0_2px_var(--kl-ink-1)]' : 'shadow-line';
 }
 
 export function LabInbox({ at, scene }: { readonly at: Point; readonly scene: TopicScene }): ReactElement {

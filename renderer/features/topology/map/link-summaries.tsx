@@ -61,8 +61,9 @@ function FaultBracket({ link, places }: { readonly link: LinkFacts; readonly pla
 
   // A one-way cut shows its direction.
   const cutTo = cutTowards(link);
-  const arrow = cutTo !== null && xOf(cutTo) === rightX ? ArrowRightToLine : ArrowLeftToLine;
-  const icon = cutTo === null ? faultIcons[link.sign ?? 'cut'] : arrow;
+  const isOneWayCut = cutTo !== null;
+  const arrow = isOneWayCut && xOf(cutTo) === rightX ? ArrowRightToLine : ArrowLeftToLine;
+  const icon = isOneWayCut ? arrow : faultIcons[link.sign ?? 'cut'];
 
   return (
     <g data-faulty-link={link.key}>

@@ -55,6 +55,7 @@ function PlainCard({
 
 function LabData({ at, model }: CardProps): ReactElement {
   const data = useHost((host) => host.data);
+  // In a partition, the members that don't run have an area too, whose `side` is empty.
   const sideCount = model.places.areas.filter(({ side }) => side.length > 0).length;
   const status = dataStatus(data, { members: model.members, sideCount, isCircle: model.places.kind === 'circle' });
 

@@ -95,7 +95,9 @@ function pendingCut(drag: Drag | null, link: LinkFacts): 'both' | 'there' | 'bac
   if (drag === null) return null;
   if (drag.kind === 'across') return drag.crossed.includes(link.key) ? 'both' : null;
   if (drag.kind === 'along') return drag.link === link.key ? drag.towards : null;
-  return drag.isFar && (link.a === drag.name || link.b === drag.name) ? 'both' : null;
+
+  const endsAtMember = link.a === drag.name || link.b === drag.name;
+  return drag.isFar && endsAtMember ? 'both' : null;
 }
 
 /**

@@ -10,13 +10,18 @@ interface MapMemberProps extends RingHandlers {
   readonly facts: MemberFacts;
   readonly at: Point;
   readonly radius: number;
+  /** The member's place among the owners of `topic`. Null if it is no owner. */
   readonly rank: number | null;
   readonly topic: string | null;
   readonly owner: Owner | undefined;
+  /** Whether a second ring shows that it delivers the alert. */
   readonly isSender: boolean;
+  /** Whether the accessible name says which owner of `topic` it is. */
   readonly hasRankInName: boolean;
   readonly isSelected: boolean;
+  /** Whether the lab is not responding, so that `facts` are only the last known. */
   readonly isStale?: boolean;
+  /** Whether the user is dragging it. */
   readonly isHeld?: boolean;
   readonly tabIndex: number;
 }

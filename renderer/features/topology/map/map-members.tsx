@@ -20,7 +20,10 @@ interface MapMembersProps {
 export function MapMembers({ model, drag, focus, onHover, onMenu }: MapMembersProps): ReactElement {
   const selection = useSession((state) => state.selection);
   const selected = selection.kind === 'member' ? selection.name : null;
-  const faultTarget = useMarkedMember(useAreSwitchesShown());
+
+  // While the fault switches are shown, the member that they act on is marked instead of the selected one.
+  const areSwitchesShown = useAreSwitchesShown();
+  const faultTarget = useMarkedMember(areSwitchesShown);
   const marked = faultTarget ?? selected;
 
   const { members, places, spots, ranks, topic } = model;

@@ -28,6 +28,7 @@ export function MapOverlay({ model, highlighted, height }: MapOverlayProps): Rea
   const shownName = useShownName();
   const staleMsOf = useStaleness();
 
+  // A single member that can't be reached may have others that the app doesn't know of.
   const isAlone = members.length === 1 && members[0]?.process !== 'unreachable';
   const noteOffset = places.label.isLow ? places.radius + 44 : 130;
   const noteAt = { x: places.center.x, y: places.center.y + noteOffset };
@@ -89,6 +90,7 @@ function useStaleness(): (name: string) => number | null {
     const member = host === null ? undefined : memberOf(host.members, name);
     if (member === undefined || host === null || host.members.length < 2) return null;
 
+    // A lane is one direction of a link, with the key `FROM>TO`. A member that probes others is not stale.
     const outgoing = Object.entries(lanes).filter(([key]) => key.startsWith(`${name}>`));
     const probeTimes = outgoing.flatMap(([, lane]) => [lane.answeredAt, lane.failedAt ?? 0]);
     const lastProbeAt = Math.max(0, ...probeTimes);

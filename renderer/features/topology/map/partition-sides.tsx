@@ -21,6 +21,7 @@ export function Sides({
   const { areas } = model.places;
   if (areas.length === 0) return null;
 
+  // The members that don't run have an area too, but it is no side, and no line divides it from the others.
   const sides = areas.filter(({ side }) => side.length > 0);
 
   return (
@@ -36,14 +37,14 @@ export function Sides({
 }
 
 function SideArea({ area, isLarge }: { readonly area: Area; readonly isLarge: boolean }): ReactElement {
-  const { x, y, width, height, side, caption } = area;
+  const { x, y, width, height, side, caption: captionHeight } = area;
   const middle = x + width / 2;
   const host = useHost((state) => state);
 
   const letterPx = isLarge ? 7.6 : 6;
-  const [title, belief] = sideCaption(host, side, Math.floor((width - 12) / letterPx));
+  const mostLetters = Math.floor((width - 12) / letterPx);
+  const [title, belief] = sideCaption(host, side, mostLetters);
 
-  // The members that don't run have an area too, which is no side.
   const isDown = side.length === 0;
 
   return (
@@ -60,9 +61,9 @@ function SideArea({ area, isLarge }: { readonly area: Area; readonly isLarge: bo
         stroke="var(--kl-line-3)"
         strokeWidth="1.5"
       />
-      {caption > 0 && (
+      {captionHeight > 0 && (
         <g textAnchor="middle">
-          <path d={`M${x} ${y + caption + 0.5}h${width}`} stroke="var(--kl-line-2)" />
+          <path d={`M${x} ${y + captionHeight + 0.5}h${width}`} stroke="var(--kl-line-2)" />
           <text x={middle} y={y + 23} fontSize={isLarge ? 16 : 13} fontWeight="600" fill="var(--kl-ink-1)">
             {title}
           </text>
@@ -94,8 +95,8 @@ function DividingLine({
   const isInjected = model.links.some((link) => link.hasFault);
   const ink = isInjected ? 'var(--kl-fault)' : 'var(--kl-suspect-fill)';
 
-  // The line between the sides has a gap in the middle for a fault icon. With three members, the gap and the icon are
-  // left out, because each link has its own icon.
+  // The line between the sides has a gap in the middle for a fault icon. The column layout, for three members,
+  // leaves out the gap and the icon, because each link has its own icon.
   const path = isColumn
     ? `M${x} ${right.y + 4}V${bottom - 128}`
     : `M${x} ${top + 10}V${middle - 18}M${x} ${middle + 18}V${bottom - 10}`;

@@ -29,6 +29,9 @@ export function ReceiversCard({ at, scene, listing }: ReceiversCardProps): React
 
   const { receivers } = listing;
   const [first] = receivers;
+  const hasReceivers = first !== undefined;
+
+  // `places` counts the receivers by where a lab sends their alerts.
   const usesInbox = isLab && listing.places['inbox'] !== undefined;
   const fault = usesInbox ? inboxFaultLabel(host) : null;
   const place = placeText(listing, isLab);
@@ -37,7 +40,7 @@ export function ReceiversCard({ at, scene, listing }: ReceiversCardProps): React
   const topics = receivers.map(({ topic }) => topic);
   const [backlog] = backlogLines(host, now, topics);
   const last = backlog === undefined ? lastAccepted(host, listing) : null;
-  const idleText = first === undefined ? '' : 'nothing lately';
+  const idleText = hasReceivers ? 'nothing lately' : '';
 
   return (
     <div className="absolute -translate-y-1/2" style={{ left: at.x, top: at.y, width: mapCard.width }}>
@@ -54,7 +57,7 @@ export function ReceiversCard({ at, scene, listing }: ReceiversCardProps): React
       >
         <span className="block py-2.5 pr-2 pl-3">
           <span className="flex items-center gap-[5px] font-semibold">
-            <Icon of={first === undefined ? BellOff : handlerIcon(first.kind)} className="shrink-0" />
+            <Icon of={hasReceivers ? handlerIcon(first.kind) : BellOff} className="shrink-0" />
             <span className="truncate">{receiversTitle(listing)}</span>
           </span>
           <span className={classes(cardLine, 'mt-[3px] text-ink-2')}>{receiverNames(listing)}</span>

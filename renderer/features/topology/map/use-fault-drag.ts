@@ -41,8 +41,9 @@ async function causeFault(drag: Drag, links: DragTargets['links'], actions: Acti
   const link = links.find(({ key }) => key === drag.link);
   if (link === undefined) return;
 
-  if (drag.towards === 'there') await actions.faultLink(link.a, link.b, cutFault, true);
-  if (drag.towards === 'back') await actions.faultLink(link.b, link.a, cutFault, true);
+  const isOneWay = true;
+  if (drag.towards === 'there') await actions.faultLink(link.a, link.b, cutFault, isOneWay);
+  if (drag.towards === 'back') await actions.faultLink(link.b, link.a, cutFault, isOneWay);
 }
 
 /** Converts page coordinates to map pixels, accounting for zoom and text size. */

@@ -23,6 +23,7 @@ interface DragOptions {
   readonly onDrop: (drag: Drag) => void;
 }
 
+/** Says what a drag has reached. Null while the movement is still a click. */
 type DragRule = (targets: DragTargets, from: Point, to: Point) => Drag | null;
 
 export function useMapDrag(options: DragOptions): MapDrag {

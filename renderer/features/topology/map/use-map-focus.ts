@@ -23,6 +23,7 @@ export interface MapFocus {
    * keys move from there to the nearest item.
    */
   readonly isTabStop: (key: string) => boolean;
+  /** Notes which item has the focus. A key is `member:NAME` or `link:KEY`. */
   readonly setKey: (key: string) => void;
   readonly onKey: (event: KeyboardEvent) => void;
 }
@@ -43,7 +44,7 @@ const arrows: Readonly<Record<string, Point>> = {
 };
 
 export function useMapFocus({ model, links, stage, onMenu }: FocusOptions): MapFocus {
-  const [wanted, setKey] = useState<string | null>(null);
+  const [lastFocused, setKey] = useState<string | null>(null);
   const selected = useSession(({ selection }) => selectionKey(selection));
   const [lastSelected, setLastSelected] = useState<string | null>(null);
 
@@ -54,7 +55,7 @@ export function useMapFocus({ model, links, stage, onMenu }: FocusOptions): MapF
   }
 
   const items = useMemo(() => focusItems(model, links), [model, links]);
-  const stops = useMemo(() => tabStops(items, model, wanted), [items, model, wanted]);
+  const stops = useMemo(() => tabStops(items, model, lastFocused), [items, model, lastFocused]);
 
   const onKey = (event: KeyboardEvent): void => {
     if (event.key === 'Escape') {
@@ -112,11 +113,11 @@ function focusItems({ members, spots, places, middleOf }: MapModel, links: reado
 }
 
 /**
- * Returns the tab stops: the most recently focused item (`wanted`) and, if the cluster is split, the first member on
+ * Returns the tab stops: the most recently focused item and, if the cluster is split, the first member on
  * each of the other sides.
  */
-function tabStops(items: readonly FocusItem[], { places }: MapModel, wanted: string | null): readonly string[] {
-  const current = items.find((item) => item.key === wanted) ?? items[0];
+function tabStops(items: readonly FocusItem[], { places }: MapModel, lastFocused: string | null): readonly string[] {
+  const current = items.find((item) => item.key === lastFocused) ?? items[0];
   if (current === undefined) return [];
 
   const otherSides = places.areas.filter(({ side }) => !side.some((name) => `member:${name}` === current.key));

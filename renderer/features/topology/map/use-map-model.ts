@@ -25,7 +25,7 @@ export interface MapModel {
   readonly members: readonly MemberFacts[];
   readonly links: readonly LinkFacts[];
   readonly topic: string | null;
-  /** Null if the last card is the inbox's, or if they are unknown. */
+  /** The receivers that get a card at the map's right end. Null if they are unknown, or the inbox's card is there. */
   readonly receivers: ListedReceivers | null;
   readonly ranks: Ranks;
   /** What the topic's owners are doing. */
@@ -48,12 +48,12 @@ export interface MapModel {
 
 export function useMapModel(size: Size): MapModel {
   const host = useWorld((world) => world.host);
-  const wanted = useSession((state) => state.topic);
+  const chosenTopic = useSession((state) => state.topic);
   const isLab = useIsLab();
   const { members, links, isLost } = useMembersAndLinks();
 
   const topic = useTopic();
-  const ranks = useMemo(() => (host === null ? {} : ranksOf(host, shownTopic(host, wanted))), [host, wanted]);
+  const ranks = useMemo(() => (host === null ? {} : ranksOf(host, shownTopic(host, chosenTopic))), [host, chosenTopic]);
   const receivers = drawnReceivers(use(ShownReceivers), topic, isLab);
   const scene = useShownScene(topic, receivers, isLost);
 
@@ -83,11 +83,13 @@ function useShownScene(topic: string | null, receivers: ListedReceivers | null, 
   }, [isLost, scene, outlook, topic]);
 }
 
+/** The parts of the model that answer questions about one member or link. */
 function lookups(
   places: MapPlaces,
   { owners }: TopicScene,
 ): Pick<MapModel, 'spots' | 'ownerOf' | 'isSender' | 'middleOf'> {
   const { spots, center, kind } = places;
+  // These two layouts are too crowded for lines from the owners to the receivers.
   const hasDeliveryLines = kind !== 'blocks' && kind !== 'rows';
   const linesToAvoid = kind === 'circle' ? topicLines(places, owners) : [];
 
@@ -139,7 +141,8 @@ function useMembersAndLinks(): Pick<MapModel, 'members' | 'links' | 'isLost'> {
 
   const links = useMemo(() => {
     // Servers without a member list may not know about each other, so they get no links.
-    if (host === null || areOriginals(host) || host.connection?.lacks.includes('members') === true) return [];
+    const lacksMemberList = host?.connection?.lacks.includes('members') === true;
+    if (host === null || areOriginals(host) || lacksMemberList) return [];
 
     const lastKnown = allLinks(host, facts);
     return isLost ? lastKnown.map(withUnknownState) : lastKnown;

@@ -36,11 +36,16 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
   const isGossipShown = useSession((state) => state.isGossipShown);
 
   const upCount = members.filter((member) => shownStatus(member) === 'alive').length;
-  const upWord = useAreOriginals() || members.some(isOutOfReach) ? 'responding' : 'alive';
+
+  // `alive` is what gossip says. Originals don't gossip, and a member that the app can't reach may be alive too.
+  const areOriginals = useAreOriginals();
+  const upWord = areOriginals || members.some(isOutOfReach) ? 'responding' : 'alive';
+
   const partitionText = useHost(partedText);
   const title = partitionText ?? `${upCount} of ${members.length} ${upWord}`;
   const shownName = useShownName();
   const names = useMemberNames().map(shownName);
+  const mostLetters = members.length > 2 ? 15 : 20;
 
   return (
     <div style={size} className="rounded-lg bg-canvas shadow-line">
@@ -77,7 +82,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
           <MapLabel
             key={member.name}
             facts={member}
-            name={shortName(shownName(member.name), names, members.length > 2 ? 15 : 20)}
+            name={shortName(shownName(member.name), names, mostLetters)}
             spot={spots.get(member.name)}
             radius={places.radius}
             look={places.label}
@@ -100,6 +105,7 @@ function Intake(): ReactElement | null {
     return <span className={rate > 0 ? 'text-ink-2' : 'text-suspect'}>{pointRateText(rate)}</span>;
   }
 
+  // Of a member's `running` tasks, `fed` counts those that have lately got a point.
   const counts = running.flatMap(({ report }) => report?.tasks ?? []);
   if (counts.every((tasks) => tasks.running === 0)) return null;
 

@@ -48,6 +48,7 @@ export function OriginalInspector({ name }: { readonly name: string }): ReactEle
 }
 
 function Server({ member }: { readonly member: LabMember }): ReactElement {
+  // The survey is what the app has read from the server's API. It is undefined until the first reading.
   const { name, process, reason, seenAt, survey } = member;
   const isDown = process === 'unreachable';
   const startedAt = survey?.server?.startedAt ?? null;

@@ -55,6 +55,7 @@ export interface ColumnProps {
   readonly height: number;
 }
 
+/** The databases, below a row for each InfluxDB that is out. An outage has no name if it is only inferred. */
 export function DataColumn({
   column,
   outages,
@@ -100,6 +101,7 @@ export function DataColumn({
 
 /** Its rows are equally high, so that a line finds its card without measuring. */
 export function ReceiverColumn({ column, emptyText, height }: ColumnProps): ReactElement {
+  // An entry is named after its kind of handler. `global` stands for the handlers that the configuration sets up.
   const open = (kind: string): void =>
     kind === 'global' ? goTo('configuration') : openSearch(kindTitle(kind), 'topics');
 

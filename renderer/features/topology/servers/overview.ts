@@ -26,13 +26,17 @@ export interface OverviewEntry {
 /** Finds the databases that a task reads, and the kinds of handler that its alerts reach. */
 export function overviewTask(task: ListedTask, wiring: Wiring): OverviewTask {
   const { outline } = factsOf(task);
+
+  // A route leads from an alert node to its `end`, such as a handler. One that no level takes doesn't count.
   const routes = routesOf(outline, wiring).filter(({ levels }) => levels.length > 0);
+  const isScriptUnread = outline.known === 'nothing';
+  const hasUnreadHandlers = routes.some(({ end }) => end.kind === 'unread');
 
   return {
     id: task.id,
     databases: task.dbrps.map(({ db, rp }) => `${db}.${rp}`),
     services: routes.filter(isSending).map(({ end }) => end.destination.kind),
-    isUnread: outline.known === 'nothing' || routes.some(({ end }) => end.kind === 'unread'),
+    isUnread: isScriptUnread || hasUnreadHandlers,
   };
 }
 
@@ -43,12 +47,12 @@ export function databaseEntries(
 ): readonly OverviewEntry[] {
   const troubles = problems.filter(isTrouble);
 
-  const starved = affectedTasks([
-    ...troubles.filter(({ code }) => stoppedDataCodes.has(code)),
-    ...roots.flatMap(starvedBy),
-  ]);
+  // The tasks without data. The list `isPartial` if the members have named only some of them.
+  const stoppedData = troubles.filter(({ code }) => stoppedDataCodes.has(code));
+  const outageEffects = roots.flatMap(starvedBy);
+  const starved = affectedTasks([...stoppedData, ...outageEffects]);
 
-  const subscriptions = troubles
+  const badlySubscribed = troubles
     .filter(({ code }) => code.startsWith('subscription-'))
     .flatMap(({ subjects }) => subjects);
 
@@ -57,7 +61,7 @@ export function databaseEntries(
     const isPartial = starved.isPartial && ids.length < taskIds.size;
     if (ids.length > 0) return { name, trouble: 'No data', detail: `for ${taskCountText({ ids, isPartial })}` };
 
-    if (subscriptions.includes(name)) return { name, trouble: 'Subscription problem', detail: '' };
+    if (badlySubscribed.includes(name)) return { name, trouble: 'Subscription problem', detail: '' };
     return { name, trouble: '', detail: counted(taskIds.size, 'task') };
   });
 

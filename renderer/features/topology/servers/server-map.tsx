@@ -25,6 +25,7 @@ export default function ServerMap({ size }: { readonly size: Size }): ReactEleme
   const menu = useMapMenu();
   const isMany = useMemberNames().length > 3;
   const areOriginals = useAreOriginals();
+  // Null until the user zooms. The map then fits itself to the window.
   const [chosenZoom, setZoom] = useState<number | null>(null);
 
   const cardWidth = isMany ? 300 : 232;

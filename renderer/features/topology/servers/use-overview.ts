@@ -26,7 +26,8 @@ export function useOverview(): Overview {
   const verdict = useVerdict((shown) => shown);
   const receivers = use(ShownReceivers)?.receivers ?? [];
 
-  // A survey has the tasks already. Without one, they are read from one member.
+  // The app's survey of an original or an older member has the tasks already. Otherwise they are read from one
+  // member, the `source`. With a null source, nothing is read, and `catalog` stays null.
   const member = useLastAnswering();
   const source = areOriginals || surveys.length > 0 ? null : member;
   const { value: catalog, error } = useSlowCatalog(source);
@@ -54,6 +55,7 @@ export function useOverview(): Overview {
 /** Each topic with its handlers, which are null until they have been read. */
 type TopicHandlers = ReturnType<typeof useAllHandlers>;
 
+/** What `overviewTask` needs to follow an alert. A topic that isn't listed has no handlers, and null means unread. */
 function wiringFrom(handlers: TopicHandlers): Wiring {
   const byTopic = new Map(handlers);
   return {
@@ -80,6 +82,8 @@ function troublesByKind(
   for (const { topic, handler, label } of handlerProblems(problems).toReversed()) {
     const defined = byTopic.get(topic)?.find(({ id }) => id === handler);
     const receiver = defined ?? receivers.find((other) => other.topic === topic && other.handler === handler);
+
+    // A handler that only passes alerts on to another topic is no receiver.
     if (receiver !== undefined && !passesOn(receiver)) troubles.set(receiver.kind, label);
   }
 
