@@ -21,7 +21,10 @@ export function replayFigures({ steps, stop }: RuleView): ReadonlyMap<number, Li
 
 function stepNote({ title, received, passed, errors }: ViewStep): LineNote {
   if (received === 0 && passed === 0) return { text: 'nothing in' };
-  return countNote(title, title === 'alert' || passed > 0 ? passed : null, errors);
+
+  // An alert node shows even a count of 0.
+  const hasCount = title === 'alert' || passed > 0;
+  return countNote(title, hasCount ? passed : null, errors);
 }
 
 /** From a member's counters. Empty if the script's nodes differ from the running task's, because the counts would mislead. */
@@ -31,7 +34,10 @@ export function memberFigures({ nodes }: Pipeline, script: ScriptNodes): Readonl
 
   for (const node of nodes) {
     const [line] = script.linesOf(node.name);
-    if (line !== undefined && Object.keys(node.stats).length > 1)
+
+    // Every node has an average time, even if the member has reported no counters for it.
+    const hasCounters = Object.keys(node.stats).length > 1;
+    if (line !== undefined && hasCounters)
       notes.set(line, countNote(node.title, passedOn(node), node.stats['errors'] ?? 0));
   }
 

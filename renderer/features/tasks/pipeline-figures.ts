@@ -68,6 +68,7 @@ export function pipelineOf(details: readonly TaskDetail[]): Pipeline {
   return { nodes: nodes.toSorted((a, b) => nodeNumber(a.name) - nodeNumber(b.name)), edges: [...edges.values()] };
 }
 
+/** Reads lines such as `from1 -> window2 [processed="12"];` from a task's graph. */
 function parseEdges(dot: string): readonly PipelineEdge[] {
   return [...dot.matchAll(/^[ \t]*(\S+) -> (\S+?)(?: \[processed="(\d+)"\])?;$/gm)].map(
     ([, from = '', to = '', processed = '0']) => ({ from, to, processed: Number(processed) }),
@@ -94,6 +95,7 @@ function combineStats(byMember: readonly NodeStats[]): NodeStats {
     }
   }
 
+  // Each member's time is weighted by the points that it has collected.
   const collected = total['collected'] ?? 0;
   const spent = byMember.reduce((sum, stats) => sum + (stats['avg_exec_time_ns'] ?? 0) * (stats['collected'] ?? 0), 0);
   const plainMean =

@@ -15,6 +15,7 @@ export interface SeriesReading {
 const readEveryMs = 5_000;
 const keptMs = 300_000;
 
+/** Adds a reading, unless the last is very recent, and drops the old ones. */
 export function withReading(readings: readonly SeriesReading[], next: SeriesReading): readonly SeriesReading[] {
   const last = readings.at(-1);
   if (last !== undefined && next.atMs < last.atMs + readEveryMs) return readings;
@@ -34,6 +35,7 @@ export function growthOf(readings: readonly SeriesReading[], node: string): numb
   const last = counts.at(-1);
   if (first === undefined || last === undefined || last.atMs - first.atMs < shortestGrowthMs) return null;
 
+  // The growth is sustained if the count has risen in each part of the readings.
   const marks = Array.from(
     { length: growthParts + 1 },
     (_, part) => counts[Math.round((part * (counts.length - 1)) / growthParts)]?.count ?? 0,
@@ -58,7 +60,9 @@ export function heldPoints(script: ScriptNode | undefined, pointsPerSecond: numb
 
 interface NodeCost {
   readonly node: PipelineNode;
+  /** New series per minute, if their number keeps growing. */
   readonly growth: number | null;
+  /** The points that a window keeps in memory. */
   readonly held: number | null;
 }
 

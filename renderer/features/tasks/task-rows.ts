@@ -49,6 +49,7 @@ function withoutTrailingSpaces(script: string): string {
   return script.replace(/(?<![^\S\n])[^\S\n]+$/gm, '').trimEnd();
 }
 
+/** One row for each ID, sorted by name. Two copies are the same version if `versionOf` gives the same text. */
 function mergeLists<T extends { readonly id: string; readonly script: string }>(
   lists: ReadonlyMap<string, readonly T[]>,
   versionOf: (item: T) => string,
@@ -69,7 +70,8 @@ function mergeLists<T extends { readonly id: string; readonly script: string }>(
 
 function mergeCopies<T>(id: string, versions: ReadonlyMap<string, T>, versionOf: (item: T) => string): Row<T> {
   const alike = [...grouped([...versions.values()], versionOf).values()];
-  const model = alike.sort((a, b) => b.length - a.length)[0]?.[0];
+  const [commonest = []] = alike.sort((a, b) => b.length - a.length);
+  const [model] = commonest;
   if (model === undefined) throw new Error(`no member has ${id}`);
 
   const usual = versionOf(model);

@@ -34,14 +34,19 @@ import { templateRows, type TemplateRow } from './task-rows.ts';
 export default function TasksScreen(): ReactElement {
   const answering = useAnswering();
   const allMembers = useMemberNames();
+
+  // Only InfluxData's Kapacitor lacks the API for alerts.
   const areOriginals = useLacks('alerts');
   const isNew = useNewTask()?.isShown === true;
   const isNewRuleOpen = useIsNewRuleOpen();
   const opened = useSession((state) => state.task);
 
-  // The list shows old figures only if no member responds. A task's page knows that a member that is down still has it.
-  // Originals don't stand in for each other, so the tasks of one that is down stay in the list.
-  const members = opened === null && !areOriginals && answering.length > 0 ? answering : allMembers;
+  // The list leaves out members that are down, unless all are, or they are originals, which don't stand in for each
+  // other. A task's page needs all members, because one that is down still has the task.
+  const isList = opened === null;
+  const skipsDownMembers = isList && !areOriginals && answering.length > 0;
+  const members = skipsDownMembers ? answering : allMembers;
+
   const rows = useHealth(members);
   const read = useCatalogs(members);
   const templates = useMemo(
@@ -51,7 +56,8 @@ export default function TasksScreen(): ReactElement {
   const tasks = useMemo(() => (rows ?? []).map(({ model }) => model), [rows]);
   const models = useMemo(() => templates.map(({ model }) => model), [templates]);
 
-  // A new task keeps its page when it is saved, with the focus and the scroll position.
+  // A new task keeps its page when it is saved, with the focus and the scroll position. For that, the nth new task has
+  // the React key `new n` before and after its save. `created` is the last one that was saved.
   const [created, setCreated] = useState({ key: '', count: 0 });
 
   const onCreated = (key: string): void => {
@@ -152,6 +158,7 @@ function ReadingNotice(): ReactElement {
   const answering = useAnswering();
   const allMembers = useMemberNames();
   const away = allMembers.filter((name) => !answering.includes(name));
+  // Infinite until something has been read. The CSS shows the age only once `ReadAge` marks it as stale.
   const readAt = useOldestReading(answering.length > 0 ? answering : allMembers);
 
   return (

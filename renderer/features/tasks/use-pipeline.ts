@@ -21,8 +21,11 @@ export interface LivePipeline {
 /** A task's pipeline on these members. Null until one of them has responded. */
 function usePipeline(id: string, members: readonly string[], everyMs: number): LivePipeline | null {
   const details = useEachLive(members, getTaskDetail(id), { everyMs });
+
+  // Two histories: `samples` of the edges' counts for the rates, and `readings` of the nodes' series for the growth.
   const [samples, setSamples] = useState<readonly Sample[]>([]);
   const [readings, setReadings] = useState<readonly SeriesReading[]>([]);
+
   const answers = useMemo(() => [...details.values()].flatMap(({ value }) => value ?? []), [details]);
   const pipeline = useMemo(() => pipelineOf(answers), [answers]);
   const readTimes = [...details.values()].flatMap(({ readAt }) => readAt ?? []);
@@ -32,9 +35,11 @@ function usePipeline(id: string, members: readonly string[], everyMs: number): L
   const isWhole = answers.length === members.length;
   const nextSamples = isWhole ? withSample(samples, { atMs, edges: pipeline.edges }) : samples;
   if (nextSamples !== samples) setSamples(nextSamples);
+
   const series = Object.fromEntries(pipeline.nodes.map(({ name, stats }) => [name, stats['working_cardinality'] ?? 0]));
   const nextReadings = isWhole ? withReading(readings, { atMs, series }) : readings;
   if (nextReadings !== readings) setReadings(nextReadings);
+
   if (answers.length === 0) return null;
 
   const rate = (from: string, to: string): number | null => rateOf(nextSamples, from, to);
@@ -64,7 +69,7 @@ export interface MemberCounters {
 
 /** The running task's counters, on the member that the user has chosen. */
 export function useMemberCounters(task: TaskRow | undefined): MemberCounters {
-  // An empty name means that the user has not chosen yet.
+  // Null is the sum of all members. An empty name means that the user has not chosen yet, and the `usual` one counts.
   const [chosen, setMember] = useState<string | null>('');
   const answering = useAnswering();
   const holders = task?.holders ?? [];
@@ -73,6 +78,7 @@ export function useMemberCounters(task: TaskRow | undefined): MemberCounters {
   const live = usePipeline(task?.id ?? '', member === null ? holders : [member], 2_000);
 
   const [detail] = [...(live?.details.values() ?? [])].flatMap(({ value }) => value ?? []);
+  // The ID is empty for a task without a template, and undefined while that is unknown.
   const idInDetails = detail && (detail['template-id'] ?? '');
   const templateId = task === undefined ? '' : (task.model['template-id'] ?? idInDetails);
   return { live, holders, member, setMember, templateId };

@@ -32,12 +32,13 @@ export function assumedSeries(
     const select = node instanceof QueryNode ? parseSelect(node.query) : null;
     if (select?.ok === true) addQuery(names, select.value);
 
-    // A name that an earlier node has made is not in the data.
-    const { isClosed, fields } = inputOf(node);
-    if (!isBatch && !isClosed) addNode(names, node, (field) => !fields.has(field));
+    // A field that an earlier node has made is not in the data. A closed input has only such fields.
+    const { isClosed, fields: madeFields } = inputOf(node);
+    if (!isBatch && !isClosed) addNode(names, node, (field) => !madeFields.has(field));
   }
 
-  const typed = [...names.fields].filter(([field]) => !names.tags.has(field));
+  const namedFields = [...names.fields].filter(([field]) => !names.tags.has(field));
+  const fieldTypes = namedFields.length > 0 ? namedFields : [['value', 'float'] as const];
 
   return values.map((number) => ({
     db,
@@ -46,7 +47,7 @@ export function assumedSeries(
     tags: Object.fromEntries([...names.tags].toSorted(([a], [b]) => a.localeCompare(b))),
     everySeconds: 1,
     last: { seconds: 0, nanos: 0 },
-    fields: (typed.length > 0 ? typed : [['value', 'float'] as const]).map(([field, type]) => ({
+    fields: fieldTypes.map(([field, type]) => ({
       name: field,
       type,
       value: fieldValue(type, number),
@@ -71,15 +72,20 @@ function groupTags(node: PipelineNode): readonly string[] {
   });
 }
 
+/** Adds a tag with a made-up value, unless a filter has already given it one. */
 function addGroup({ tags }: Names, tag: string): void {
   if (!tags.has(tag)) tags.set(tag, madeUp);
 }
 
+/** `float` is only a guess, so it never replaces a type that is known. */
 function addField({ fields }: Names, name: string, type: RealField['type'] = 'float'): void {
   if (type !== 'float' || !fields.has(name)) fields.set(name, type);
 }
 
-/** Adds the names that a node reads. A text that a filter asks for is taken for a tag, and any other for a field's state. */
+/**
+ * Adds the names that a node reads from the data (`isRaw`). A name that is compared with a text is taken for a tag
+ * in a filter, and for a string field anywhere else.
+ */
 function addNode(names: Names, node: PipelineNode, isRaw: (field: string) => boolean): void {
   if ('field' in node && typeof node.field === 'string' && isRaw(node.field)) addField(names, node.field);
   const isFilter = node.kind === 'from' || node.kind === 'where';
@@ -105,6 +111,7 @@ function partsIn(expression: Expression | undefined): readonly Expression[] {
   return expression.kind === 'call' ? expression.args.flatMap(partsIn) : [expression];
 }
 
+/** Adds the names that a query reads. With subqueries, only those read fields from the data. */
 function addQuery(names: Names, { fields, condition, dimensions, sources }: SelectStatement): void {
   const inner = sources.filter(isSubquery);
   for (const subquery of inner) addQuery(names, subquery);

@@ -17,6 +17,7 @@ export function madeUpSeries(rule: Rule): MadeUpSeries {
 
 /** The rule fires until `end` replaces `raise`. Null if a steady value in a group of its own can't do that. */
 export function madeUpIncident(rule: Rule): Readonly<Record<'raise' | 'end', MadeUpSeries>> | null {
+  // A group of its own needs a grouping tag (`each`) whose value the rule's filter (`only`) doesn't fix.
   const hasOwnGroup = rule.each.some((tag) => tag !== rule.only?.tag || rule.only.isNot === true);
   if (rule.kind !== 'threshold' || rule.take === 'count' || !hasOwnGroup) return null;
   const [calm, bad] = calmAndBadSteps(rule);
@@ -29,6 +30,7 @@ function writeSeries(rule: Rule, steps: string): MadeUpSeries {
   const groupTags = Object.fromEntries(each.map((tag) => [tag, 'made-up']));
   const tags = only === null ? groupTags : { ...groupTags, [only.tag]: passingValue(only) };
 
+  // A ratio needs its divisor too. With a divisor of 100, the field's value is the percentage.
   const hasWhole = rule.kind !== 'deadman' && rule.take === 'ratio' && !['', field].includes(rule.whole);
   const whole = hasWhole ? `  ${seriesField(rule.whole)}: ${steadyStep(rule, 100)}\n` : '';
   return {
@@ -85,8 +87,11 @@ function crossingValues(rule: Rule): readonly number[] {
 
   const low = Math.min(...limits);
   const high = Math.max(...limits);
-  const above = unitOf(rule) === ' %' && high < 100 ? (high + 100) / 2 : high + (Math.abs(high) / 2 || 1);
-  const values = [low - (Math.abs(low) / 2 || 1), above, (low + high) / 2, ...limits];
+  const margin = (limit: number): number => Math.abs(limit) / 2 || 1;
+  const staysBelow100 = unitOf(rule) === ' %' && high < 100;
+  const above = staysBelow100 ? (high + 100) / 2 : high + margin(high);
+
+  const values = [low - margin(low), above, (low + high) / 2, ...limits];
   const worst = amountOf(rule, 'crit') === null ? 'warn' : 'crit';
   return [
     values.find((value) => !isReached(rule, 'warn', value) && !isReached(rule, 'crit', value)) ?? low,

@@ -45,7 +45,7 @@ export interface NewTask {
   readonly from: 'shipped' | 'rule' | 'template' | 'script';
   /** Empty until the user types a name. Until then, the name is derived from the rule. */
   readonly name: string;
-  /** The name under which some members already have this draft. */
+  /** The name under which some members already have this draft, after a save that has failed on others. Else null. */
   readonly changes: string | null;
   /** True once all chosen members have the new task. The draft ends when they list it. */
   readonly isSaved: boolean;
@@ -77,6 +77,7 @@ export interface NewTask {
   readonly dbrps: ListedTask['dbrps'] | null;
 }
 
+/** By `formKey`. The key of a cluster's new task is just the cluster's name. */
 const drafts = createStore<Readonly<Record<string, NewTask>>>(() => ({}));
 
 const freshTask: NewTask = {
@@ -99,6 +100,7 @@ const freshTask: NewTask = {
   dbrps: null,
 };
 
+/** Says how the drafts are kept on disk between sessions. */
 export const newTaskDrafts: DraftStore<NewTask> = {
   prefix: 'new task\n',
   store: drafts,

@@ -22,6 +22,7 @@ export function readRule(statements: readonly StatementNode[], base: Rule): Rule
   const calls = statements.flatMap(callsIn);
   const argsOf = (name: string): readonly Node[] | undefined => calls.findLast((call) => call.name === name)?.args;
 
+  // These two read an argument of the script's last call with this name.
   const text = (name: string, otherwise: string): string => {
     const [arg] = argsOf(name) ?? [];
     return arg?.kind === 'string' ? arg.value : otherwise;
@@ -34,7 +35,12 @@ export function readRule(statements: readonly StatementNode[], base: Rule): Rule
 
   const kind = readKind(calls);
   const pointField = kind === 'threshold' ? requiredField(calls) : undefined;
+
+  // What the rule calculates. Undefined if the script has no calculation, as in a deadman.
   const take = pointField === undefined ? readCalculation(calls) : 'point';
+  const canBeUnaligned = kind === 'threshold' && take !== 'ratio' && take !== 'point';
+
+  // A ratio's script sums its divisor first.
   const [whole] = calls.find(({ name }) => name === 'sum')?.args ?? [];
 
   return {
@@ -52,8 +58,7 @@ export function readRule(statements: readonly StatementNode[], base: Rule): Rule
     isCounter: take !== undefined && isFromSums(take) ? argsOf('difference') !== undefined : base.isCounter,
     over: duration('period', base.over),
     every: duration('every', base.every),
-    isAligned:
-      kind === 'threshold' && take !== 'ratio' && take !== 'point' ? argsOf('align') !== undefined : base.isAligned,
+    isAligned: canBeUnaligned ? argsOf('align') !== undefined : base.isAligned,
     ago: duration('shift', base.ago),
     silence: duration('deadman', base.silence, 1),
     expectData: kind === 'deadman' ? base.expectData : readExpectData(statements),
@@ -78,12 +83,17 @@ function requiredField(calls: readonly CallNode[]): string | undefined {
   return field?.kind === 'reference' ? field.name : undefined;
 }
 
+/** Only a ratio has two sums, and only a rate fills its first period. */
 function readCalculation(calls: readonly CallNode[]): Calculation | undefined {
   const named = (wanted: string): readonly CallNode[] => calls.filter(({ name }) => name === wanted);
   if (named('sum').length > 1) return 'ratio';
   if (named('fillPeriod').length > 0) return 'rate';
+
   const rank = named('percentile')[0]?.args[1];
-  return calculations.find((name) => (rank === undefined ? named(name).length > 0 : name === `p${readNumber(rank)}`));
+  if (rank !== undefined) return calculations.find((name) => name === `p${readNumber(rank)}`);
+
+  // Any other calculation has the name of its node.
+  return calculations.find((name) => named(name).length > 0);
 }
 
 function callsIn(node: StatementNode): readonly CallNode[] {

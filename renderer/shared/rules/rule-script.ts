@@ -47,13 +47,16 @@ export function ruleOf(script: string, base: Rule): Rule | null {
 
   const rule = readRule(parsed.value.statements, base);
   const written = scriptOf(rule);
+
+  // Release 0.6.0 wrote a ratio differently.
   const accepted = [written, written.replace(ratio, oldRatio)];
   return accepted.map(canonical).includes(canonical(script)) ? rule : null;
 }
 
 /**
  * Returns the same text for scripts that differ only in formatting, or in whether a threshold is written `20` or
- * `20.0`. It leaves out the node of `shownFields`, so that a user who edits a condition need not edit that node too.
+ * `20.0`. It leaves out the `eval` node that adds the fields `rounded` and `limit` for the message, so that a user
+ * who edits a condition need not edit that node too. Null if the script has an error.
  */
 function canonical(script: string): string | null {
   const parsed = parseScript(script);
@@ -117,6 +120,7 @@ function varLines(rule: Rule): string {
 const comparedField = ({ kind }: Rule): string => (kind === 'relative' ? '"change"' : '"value"');
 const usedLevels = (rule: Rule): readonly RuleLevel[] => levels.filter((level) => amountOf(rule, level) !== null);
 
+/** The condition of a level, such as `"value" < crit`. The threshold is a var that is named after the level. */
 function breach(rule: Rule, level: RuleLevel): string {
   return `${comparedField(rule)} ${rule.kind === 'relative' ? '>' : rule.limits[level].is} ${level}`;
 }

@@ -26,6 +26,7 @@ export function stepOf({ type, value, perSecond }: RealField): string {
   return perSecond > 0 ? `${start} rising ${formatFloatPlain(Number(perSecond.toPrecision(6)))}/s` : start;
 }
 
+/** The description of one series. `fieldSteps` writes each field's steps, by default so that it stays as it is. */
 export function seriesSteps({ name, tags, everySeconds, fields }: RealSeries, fieldSteps = stepOf): string {
   const lines = fields.map((field) => `  ${seriesField(field.name)}: ${fieldSteps(field)}\n`);
   return `every ${everySeconds}s\n${seriesKey(name, tags)}\n${lines.join('')}`;

@@ -47,7 +47,7 @@ interface Surroundings {
 type Compiled = ListedTask & PlacedTask;
 
 /** A change that makes the task fire, and the series that it changes. */
-interface Drilled {
+interface FiringChange {
   readonly model: RealSeries;
   readonly incident: Incident;
   /** Whether it also fires without normal values before it. */
@@ -57,6 +57,7 @@ interface Drilled {
 /** This keeps a search short, because it runs on the page. */
 const mostSeries = 12;
 
+/** The task with its pipeline, as a list of one. Empty if it doesn't compile. */
 function compiled(task: ListedTask): readonly Compiled[] {
   const defined = definePipeline(task.script, { vars: varsOf(task.vars) });
   return defined.ok ? [{ ...task, definition: defined.value }] : [];
@@ -88,14 +89,17 @@ export function incidentFor(
   const formIncident = arrived.length === 0 ? incidentFromForm(task) : null;
   if (formIncident !== null) return ok({ ...named, ...formIncident });
 
+  // A model is a series with normal values, in which the search then changes something.
   const models = arrived.length === 0 ? assumedModels(task, reads) : ok(realModels(task, arrived, isFollowing));
   if (!models.ok) return models;
-  if (models.value.length === 0) return err(sharedGroup);
 
-  const drilled = drillModels(task, models.value.slice(0, mostSeries));
-  if (!drilled.ok) return drilled;
+  const lacksOwnGroup = models.value.length === 0;
+  if (lacksOwnGroup) return err(sharedGroup);
 
-  const { model, incident, firesAtOnce } = drilled.value;
+  const firing = findFiringChange(task, models.value.slice(0, mostSeries));
+  if (!firing.ok) return firing;
+
+  const { model, incident, firesAtOnce } = firing.value;
   const replacesReal = arrived.includes(model);
   const end = replacesReal ? null : recoverySeries(task, model, tasks);
 
@@ -128,7 +132,10 @@ function recoverySeries(task: Compiled, model: RealSeries, tasks: readonly Liste
 }
 
 /** Plays the script on each model series, and looks for a change that fires its highest level. */
-function drillModels({ id, script, dbrps, vars }: Compiled, models: readonly RealSeries[]): Result<Drilled, string> {
+function findFiringChange(
+  { id, script, dbrps, vars }: Compiled,
+  models: readonly RealSeries[],
+): Result<FiringChange, string> {
   const prepared = prepareScript({ task: id, script, dbrps, vars: vars ?? {} }, 0n, utc);
   if (!prepared.ok) return prepared;
 
@@ -148,7 +155,7 @@ function drillModels({ id, script, dbrps, vars }: Compiled, models: readonly Rea
 }
 
 /** Takes the first model whose normal values are OK, and the first alert that an incident of it can fire. */
-function searchModels(players: readonly Player[], models: readonly RealSeries[]): Result<Drilled, string> {
+function searchModels(players: readonly Player[], models: readonly RealSeries[]): Result<FiringChange, string> {
   const model = models.find((candidate) => {
     const calm = players.map((player) => player.play([candidate]));
     return calm.some(({ flow }) => flow.points > 0) && !calm.some(({ wasFiring }) => wasFiring);
@@ -162,6 +169,7 @@ function searchModels(players: readonly Player[], models: readonly RealSeries[])
     if (hit === undefined) continue;
 
     const { incident, played } = hit;
+    // If no alert's group has the made-up tag value, the made-up points fall into the same alert as the real ones.
     const isShared = Object.values(model.tags).includes(madeUp) && !played.groups.some((id) => id.includes(madeUp));
     if (!isShared) return ok({ model, incident, firesAtOnce: player.play([model], incident, { before: 0 }).level > 0 });
 
@@ -192,6 +200,7 @@ function assumedModels(task: Compiled, reads: readonly ReadData[]): Result<reado
   if (reads.some((read) => !isRead(read, first))) return err('it reads several measurements, and none has arrived');
 
   const parts = task.definition.nodes.flatMap(lambdasOf).flatMap((lambda) => partsOf(lambda));
+  // The normal value is unknown, so several are tried: below, above and between the script's numbers.
   const { low, high, above } = limitRange(numbersIn(parts));
   return ok(assumedSeries(task.definition.nodes, first, [...new Set([low / 2 || 1, above, (low + high) / 2, 0])]));
 }
@@ -212,7 +221,7 @@ function realModels(
   const replaceable = ranked.filter((series) => isFollowing && !isSample(series));
   if (replaceable.length > 0) return replaceable;
 
-  // A copy with other tag values gets an alert of its own.
+  // A copy with other tag values gets an alert of its own. Only tags that the script doesn't name are free to change.
   return ranked.slice(0, mostSeries).flatMap((series) => {
     const free = Object.keys(series.tags).filter((tag) => !isNamed(series.tags[tag] ?? ''));
     const choices = free.length === 0 ? [] : [free, ...free.map((tag) => [tag])];

@@ -24,7 +24,9 @@ export function unreachableLevel(rule: Rule): string | null {
   const values = samplesAround([0, 100, ...levels.flatMap((level) => amountOf(rule, level) ?? [])]).filter(isPossible);
   const unreached = levels.find((level) => !values.some((value) => reaches(level, value)));
   if (unreached !== undefined) return `${levelNames[unreached]} can never be reached${because}.`;
-  if (levels.length < 2 || values.some((value) => reaches('warn', value) && !reaches('crit', value))) return null;
+
+  const canOnlyWarn = values.some((value) => reaches('warn', value) && !reaches('crit', value));
+  if (levels.length < 2 || canOnlyWarn) return null;
   return 'WARNING can never be reached, because every such value is already CRITICAL. Check the comparisons, or swap the numbers.';
 }
 
@@ -38,8 +40,11 @@ function stepProblem({ ago, every }: Rule): string {
 
 /** A remark on two levels that compare in opposite directions, which may be an intended band. */
 export function oppositeLevels({ kind, limits: { warn, crit } }: Rule): string | null {
-  const directions = [warn, crit].map(({ is, value }) => (value === null ? '' : is.charAt(0))).sort();
-  if (kind !== 'threshold' || directions.join('') !== '<>') return null;
+  const comparisons = [warn, crit].filter(({ value }) => value !== null).map(({ is }) => is);
+  const firesBelow = comparisons.some((is) => is.startsWith('<'));
+  const firesAbove = comparisons.some((is) => is.startsWith('>'));
+  if (kind !== 'threshold' || !firesBelow || !firesAbove) return null;
+
   return 'The two levels compare in opposite directions. Unless you mean a band, choose one under “Is”.';
 }
 

@@ -32,12 +32,16 @@ export async function readTasks(api: MemberApi, members: readonly string[]): Pro
   return [...new Map(tasks.map((task) => [task.id + task.status, task])).values()];
 }
 
-/** `open` are the incidents whose data the lab is writing now. */
+/**
+ * `open` are the incidents whose data the lab is writing now. `isFollowing` means that the lab follows production.
+ */
 export function useTaskIncidents() {
   const { bridge } = useLab();
   const actions = useActions();
   const api = useMemberApi();
   const members = useAnswering();
+
+  // The last period of `writing` has an end only while the sample data is paused.
   const isPaused = useHost(({ data }) => data.hosts.length > 0 && data.writing.at(-1)?.until !== null);
   const written = useHost((host) => host.series);
   const isFollowing = useHost(({ data }) => data.following?.ended === null);
@@ -91,10 +95,12 @@ export function useTaskIncidents() {
     return refusal && cannot(refusal.why);
   };
 
+  /** Replaces the incident's series with its calm one. Without one, null stops the series. */
   const end = async ({ name, place, end: calm }: TaskIncident): Promise<void> => {
     const settings = { ...place, seconds: calm?.seconds };
     const isEnded = await actions.writeSeries(name, calm?.text ?? null, settings);
-    if (isEnded && calm !== null && calm.seconds === undefined)
+    const goesOnForGood = calm !== null && calm.seconds === undefined;
+    if (isEnded && goesOnForGood)
       showNote({
         title: 'The simulated series goes on with normal values.',
         text: 'A deadman would miss it. You can stop it in Data.',

@@ -14,6 +14,7 @@ export class ScriptNodes {
   readonly names: readonly string[];
   private readonly nodes = new Map<string, ScriptNode>();
   private readonly lines: ReadonlyMap<string, readonly number[]>;
+  /** The script's vars by name, with the task's own values in place of the declared ones. */
   private readonly values: ReadonlyMap<string, Var>;
 
   constructor(script: string, vars: ReadonlyMap<string, Var>) {
@@ -21,9 +22,10 @@ export class ScriptNodes {
     const defined = definePipeline(script, { vars });
     this.values = defined.ok ? new Map([...defined.value.declaredVars, ...vars]) : vars;
     this.names = defined.ok ? defined.value.nodeNames : [];
-    this.lines = defined.ok ? linesOf(script, defined.value.places) : new Map();
+    this.lines = defined.ok ? linesByNode(script, defined.value.places) : new Map();
     if (!program.ok || !defined.ok) return;
 
+    // The pipeline knows the nodes' names, and the syntax tree their arguments. A node's position joins the two.
     const byPlace = new Map([...defined.value.places].map(([name, { line, char }]) => [`${line}:${char}`, name]));
 
     for (const statement of program.value.statements) {
@@ -73,7 +75,8 @@ export class ScriptNodes {
   }
 }
 
-function linesOf(
+/** The 1-based lines of each node. `places` says where each node begins. */
+function linesByNode(
   script: string,
   places: ReadonlyMap<string, { readonly line: number }>,
 ): ReadonlyMap<string, readonly number[]> {
@@ -83,13 +86,14 @@ function linesOf(
   return new Map(
     [...places].map(([name, { line }]) => {
       let end = line;
-      // Properties follow on indented lines. A new statement is not indented.
+      // Properties follow on indented lines, up to the next node. `text[end]` is the line after line `end`.
       while (!starts.has(end + 1) && /^\s+\S/.test(text[end] ?? '')) end += 1;
       return [name, Array.from({ length: end - line + 1 }, (_, index) => line + index)];
     }),
   );
 }
 
+/** The nodes of a chain in the order in which they are written. A call after a dot is a property of the last one. */
 function nodesIn(chain: ChainNode): readonly ScriptNode[] {
   const links: ChainNode[] = [];
   for (let link: Node = chain; link.kind === 'chain'; link = link.left) links.unshift(link);

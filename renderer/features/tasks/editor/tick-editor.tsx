@@ -31,12 +31,14 @@ export function TickEditor({ vars, isTemplate = false, isPlainText = false, ...p
   const sharesHandlers = useScriptSharing();
   const hidesWarnings = useHost((host) => host.exercise !== undefined);
 
-  // Kapacitor 1.5.4 doesn't report its topics, and no member does while it is down.
+  // Kapacitor 1.5.4, which lacks the API for alerts, doesn't report its topics. And no member does while it is down.
   const topics = useHost((host) => host.topics);
-  const knowsTopics = !useLacks('alerts') && topics.length > 0;
-  const handled = useStable(
-    knowsTopics ? { handledTopics: topics.filter(({ handlers }) => handlers > 0).map(({ topic }) => topic) } : {},
-  );
+  const isOldKapacitor = useLacks('alerts');
+  const knowsTopics = !isOldKapacitor && topics.length > 0;
+
+  // Without `handledTopics`, the editor doesn't warn of a topic that has no handler.
+  const handledTopics = topics.filter(({ handlers }) => handlers > 0).map(({ topic }) => topic);
+  const topicOptions = useStable(knowsTopics ? { handledTopics } : {});
 
   const extensions = useMemo(
     () =>
@@ -46,11 +48,11 @@ export function TickEditor({ vars, isTemplate = false, isPlainText = false, ...p
         isCluster,
         sharesHandlers,
         hidesWarnings,
-        ...handled,
+        ...topicOptions,
         vars: varsOf(sameVars),
         onProblems: setProblems,
       }),
-    [names, isTemplate, isCluster, sharesHandlers, hidesWarnings, handled, sameVars],
+    [names, isTemplate, isCluster, sharesHandlers, hidesWarnings, topicOptions, sameVars],
   );
 
   return (

@@ -34,6 +34,7 @@ export function tickscript({
 
       const helped = wordAt(view.state.doc.toString(), word.from, word.to);
       const dom = helped === null ? null : helpElement(helped);
+      // A problem's own tooltip is above the line, so the help goes below it there.
       const above = !isNearProblem(view.state, position);
       return dom === null ? null : { pos: word.from, end: word.to, above, create: () => ({ dom }) };
     }),
@@ -58,6 +59,8 @@ export function formatScript(script: string): string {
 function complete(context: CompletionContext, names: DataNames): CompletionResult | null {
   const offer = wordsAtEnd(context.state.sliceDoc(0, context.pos), names);
   if (offer === null || offer.words.length === 0) return null;
+
+  // Some lists appear only if the user asks for them, with Ctrl Space.
   if (offer.isUnasked === true && !context.explicit) return null;
   return { from: offer.from, options: offer.words.map(completionOf), validFor: /^[\p{L}\p{N}_.-]*$/u };
 }
@@ -75,6 +78,7 @@ function completionOf(word: Word): Completion {
 /** Inserts a call, and leaves the cursor between the parentheses if the call takes arguments. */
 function insertCall(view: EditorView, { name, detail }: Word, from: number, to: number): void {
   const hasBrackets = view.state.sliceDoc(to, to + 1) === '(';
+  // `detail` is the call's signature.
   const takesArguments = hasBrackets || !detail.startsWith('()');
 
   view.dispatch({

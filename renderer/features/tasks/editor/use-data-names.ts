@@ -14,6 +14,8 @@ const secondsBack = 60;
 export function useDataNames(isWanted = true): DataNames {
   const { bridge } = useLab();
   const isLab = useIsLab();
+
+  // A connection takes the names from its InfluxDB (`stored`), and a lab from its recent writes.
   const { stored } = useStoredMeasurements(isWanted ? [] : 'nothing');
   const [names, setNames] = useState(noNames);
 

@@ -9,11 +9,16 @@ import { useAsked, useEachLive } from '../../../shared/api/use-live.ts';
  */
 export function useScriptSharing(): boolean {
   const members = useAsked();
+
+  // Only InfluxData's Kapacitor lacks the API for alerts. It never shares handlers.
   const areOriginals = useLacks('alerts');
   const read = useEachLive(areOriginals ? [] : members, getCluster(['shared-script-handlers']), { everyMs: 30_000 });
   if (areOriginals) return false;
 
-  return [...read.values()].every(({ value, error }) =>
-    value === null ? error?.code !== 'not-found' : value['shared-script-handlers'] !== undefined,
-  );
+  return [...read.values()].every(({ value, error }) => {
+    if (value !== null) return value['shared-script-handlers'] !== undefined;
+
+    // Without an answer it is unknown, unless the member is too old to have the route.
+    return error?.code !== 'not-found';
+  });
 }

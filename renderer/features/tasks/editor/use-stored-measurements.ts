@@ -10,8 +10,9 @@ interface Stored {
 }
 
 /**
- * The names in a connection's InfluxDB. A rule's page passes its own measurements, and reads nothing while replays are
- * switched off. Only the first `ofRule` counts. With 'nothing', nothing is read.
+ * Reads the names in a connection's InfluxDB, once. `ofRule` says who asks, and later changes of its list are
+ * ignored. A list is a rule's page with its own measurements, and the host answers it only while replays are
+ * switched on. Null is any other page, and 'nothing' reads nothing.
  */
 export function useStoredMeasurements(ofRule: readonly string[] | null | 'nothing'): Stored {
   const { bridge } = useLab();

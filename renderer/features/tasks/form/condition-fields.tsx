@@ -35,6 +35,8 @@ const directionNames = { either: 'changing by more than', up: 'rising by more th
 export const comparisonName = (is: Comparison): string => comparisonNames[is];
 
 const eachPoint = { value: 'point', name: 'value of each point' } as const;
+
+/** The other choices for a rule's `take`, which is what it calculates from the values in a window. */
 const windowed = calculations.map((take) => ({
   value: take,
   name: percentileOf(take) === undefined ? takeName(take) : take,
@@ -73,11 +75,15 @@ function chosenCondition({ kind, direction, limits: { warn, crit } }: Rule): str
 export function ConditionFields(props: RulePartProps & { readonly step: number }): ReactElement {
   const { rule, set, known, step } = props;
   const value = chosenCondition(rule);
+  const isMixed = value === '';
   const hasValue = rule.kind !== 'deadman';
   const measurement = measurementOf(rule, known);
   const otherFields = (measurement?.fields ?? []).filter((field) => field !== rule.field);
 
-  const choose = (take: Rule['take'], whole: string): void => {
+  // A ratio divides the rule's field by the field `whole`. If there is only one other field, that is proposed.
+  const proposedWhole = otherFields.length === 1 ? otherFields.join() : rule.whole;
+
+  const setCalculation = (take: Rule['take'], whole: string): void => {
     const fields = take === 'ratio' ? [rule.field, whole] : [rule.field];
     set({ take, whole, isCounter: measurement?.counters.some((name) => fields.includes(name)) ?? rule.isCounter });
   };
@@ -90,7 +96,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
             label="When the"
             value={rule.take}
             options={rule.kind === 'threshold' ? [eachPoint, ...windowed] : windowed}
-            onChange={(take) => choose(take, otherFields.length === 1 ? otherFields.join() : rule.whole)}
+            onChange={(take) => setCalculation(take, proposedWhole)}
           />
           {rule.take !== 'point' && (
             <DurationChoice label="Over" value={rule.over} onChange={(over) => set(withTimes(rule, { over }))} />
@@ -100,7 +106,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
       <SelectField
         label={hasValue ? 'Is' : 'When the data is'}
         value={value}
-        options={value === '' ? [{ value, name: 'compared for each level' }, ...conditions] : conditions}
+        options={isMixed ? [{ value, name: 'compared for each level' }, ...conditions] : conditions}
         onChange={(next) => set(conditions.find((condition) => condition.value === next)?.apply(rule) ?? {})}
       />
       {hasValue ? (
@@ -123,7 +129,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
           label={`Divide ${rule.field || 'it'} by`}
           value={rule.whole}
           known={otherFields}
-          onChange={(whole) => choose('ratio', whole)}
+          onChange={(whole) => setCalculation('ratio', whole)}
         />
       )}
       {hasValue && <RareFields {...props} />}
@@ -132,6 +138,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
   );
 }
 
+/** Warns of levels that can't be reached or that contradict each other, and offers to mend a change's timing. */
 function LevelWarnings({ rule, set }: RulePartProps): ReactElement {
   const unreachable = unreachableLevel(rule);
   const opposite = unreachable === null ? oppositeLevels(rule) : null;

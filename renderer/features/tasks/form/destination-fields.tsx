@@ -40,12 +40,18 @@ export function DestinationFields({ of: destination, task }: DestinationProps): 
   const isLab = useIsLab();
   const hasService = useHasService();
   const members = useMemberNames();
-  const kinds = Object.keys(destinationFields).filter((kind) => kind === 'post' || hasService(kind));
+
+  // The empty kind gives the rule no handler of its own. That choice is named after whoever gets the alerts anyway.
+  const hasOwnHandler = chosen.kind !== '';
   const hasNoOthers = others?.length === 0 && receivers.length === 0;
   const unnamed = hasNoOthers ? 'Nobody' : 'The topic’s handlers';
   const usualName = receivers.length > 0 ? receiverNames(receivers) : unnamed;
 
-  const options = [...new Set(['', ...(isLab ? ['inbox'] : []), ...kinds, chosen.kind])].map((value) => ({
+  const builtInKinds = isLab ? ['', 'inbox'] : [''];
+  const serviceKinds = Object.keys(destinationFields).filter((kind) => kind === 'post' || hasService(kind));
+  const isSetUpOnSome = service.lacking.length > 0 && service.lacking.length < members.length;
+
+  const options = [...new Set([...builtInKinds, ...serviceKinds, chosen.kind])].map((value) => ({
     value,
     name: { '': usualName, inbox: 'The lab’s inbox' }[value] ?? titleOf(value),
   }));
@@ -62,17 +68,14 @@ export function DestinationFields({ of: destination, task }: DestinationProps): 
         value={chosen.kind}
         options={options}
         isOff={destination.isLocked}
-        className={classes(
-          chosen.kind === '' && 'col-span-2',
-          chosen.kind === '' && hasNoOthers && '[&_select]:text-suspect',
-        )}
+        className={classes(!hasOwnHandler && 'col-span-2', !hasOwnHandler && hasNoOthers && '[&_select]:text-suspect')}
         onChange={setKind}
       />
       {destinationFields[chosen.kind]?.map((field) => (
         <OptionField key={`${chosen.kind} ${field.key}`} field={field} of={destination} task={task} />
       ))}
       <KeepCredentials of={destination} />
-      {service.lacking.length > 0 && service.lacking.length < members.length && (
+      {isSetUpOnSome && (
         <p className="col-span-full text-xs text-suspect">
           {titleOf(chosen.kind)} is not set up on {listed(service.lacking)}. Fill it in to save it on all members.
         </p>
@@ -99,7 +102,7 @@ function OptionField({
   if (field.isList === true)
     return <NamesField {...{ label, placeholder, onChange }} value={listOf(value).map(textOf)} />;
 
-  // A saved address may hold a key.
+  // A saved address may hold a key, so it is shown masked.
   const isSaved = value !== undefined && value === saved?.options?.[key];
 
   return (

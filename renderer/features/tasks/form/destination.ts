@@ -78,9 +78,13 @@ export function isOnlyFor({ match }: HandlerSpec, task: string): boolean {
 /** The handlers that may get this task's alerts too. The destinations of other rules don't. */
 export function otherHandlers(handlers: readonly HandlerSpec[], task: string): readonly HandlerSpec[] {
   return handlers.filter((handler) => {
+    // A rule's destination is named `rule-TASK`. An earlier one that it has kept ends in `.old` or `.old-2`.
     const owner = handler.id.slice(handlerPrefix.length);
-    const isOfRule = handler.match === matchFor(owner) || isFormerHandler(handler, owner.replace(/\.old(-\d+)?$/, ''));
-    return !isOfRule && !(handler.id === handlerIdOf(task) && isOnlyFor(handler, task));
+    const isDestination = handler.match === matchFor(owner);
+    const isEarlierDestination = isFormerHandler(handler, owner.replace(/\.old(-\d+)?$/, ''));
+    const isOwn = handler.id === handlerIdOf(task) && isOnlyFor(handler, task);
+
+    return !isDestination && !isEarlierDestination && !isOwn;
   });
 }
 
@@ -118,12 +122,14 @@ export function withoutForeignCredentials(destination: Destination, saved: Handl
   return { ...destination, options: kept.length === 0 ? options : { ...options, headers: Object.fromEntries(kept) } };
 }
 
+/** Whether the user has agreed to send the saved credentials to the host that is typed now. */
 export function keepsCredentials({ options, credentialsFor }: Destination): boolean {
   return credentialsFor !== undefined && credentialsFor === originOf(options['url']);
 }
 
 export function withCredentialsKept(destination: Destination, isKept: boolean): Destination {
-  return { ...destination, credentialsFor: (isKept ? originOf(destination.options['url']) : null) ?? undefined };
+  const origin = isKept ? originOf(destination.options['url']) : null;
+  return { ...destination, credentialsFor: origin ?? undefined };
 }
 
 interface Place {
@@ -138,7 +144,9 @@ export function handlerFor(
   { task, topic, inboxPort }: Place,
   saved: HandlerSpec | undefined,
 ): HandlerSpec | null {
-  if (kind === '') return null;
+  const needsHandler = kind !== '';
+  if (!needsHandler) return null;
+
   const named = { id: handlerIdOf(task), topic, match: saved?.match ?? matchFor(task) };
   return kind === 'inbox'
     ? { ...named, kind: 'post', options: { url: inboxUrl(inboxPort, topic) } }

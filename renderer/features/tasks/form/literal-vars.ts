@@ -59,6 +59,7 @@ function findSpan(value: Node, text: ScriptText): Pick<LiteralVar, 'from' | 'to'
   return first === undefined || last === undefined ? undefined : { from: first.from, to: text.endOfValue(last) };
 }
 
+/** The value of a literal, whose text is `source`. Undefined for anything that a field could not edit. */
 function readLiteral(node: Node, source: string): Pick<ScriptVar, 'type' | 'value'> | undefined {
   switch (node.kind) {
     case 'int':
@@ -104,7 +105,7 @@ export function withLiteral(script: string, name: string, value: ScriptVar['valu
   const literal = old && writeLiteral({ type: old.type, value });
   if (old === undefined || !literal) return null;
 
-  // A typed lambda may end its own statement, and begin another.
+  // A typed lambda may end its own statement, and begin another. So the var is read back, and must end as expected.
   const changed = script.slice(0, old.from) + literal + script.slice(old.to);
   const now = findVar(changed, name);
   return now?.type === old.type && now.to === old.from + literal.length ? changed : null;
@@ -140,8 +141,8 @@ export function literalRows(script: string, typed: Readonly<Record<string, strin
   );
 
   return templateRows({ script, vars }, typed).map((row) => {
-    const isTopic = row.name === 'topic' && row.isChanged && !/^[\w.-]+$/.test(row.text);
-    if (isTopic) return { ...row, value: null, error: 'Use only letters, digits, hyphens, dots and underscores.' };
+    const isBadTopic = row.name === 'topic' && row.isChanged && !/^[\w.-]+$/.test(row.text);
+    if (isBadTopic) return { ...row, value: null, error: 'Use only letters, digits, hyphens, dots and underscores.' };
 
     const isUnwritable = row.value !== null && withLiteral(script, row.name, row.value.value) === null;
     return isUnwritable ? { ...row, value: null, error: 'A script can’t hold this value.' } : row;
@@ -162,6 +163,7 @@ export function varSections(script: string): ReadonlyMap<string, VarSection> {
   );
   const sections = new Map<string, VarSection>();
 
+  /** Puts the vars in an argument into a section, and then the vars that those are made of. The first section stays. */
   const mark = (node: Node, section: VarSection): void => {
     for (const part of node.kind === 'list' ? node.items : partsOf(node)) {
       if (part.kind !== 'identifier' || sections.has(part.name)) continue;
@@ -172,6 +174,7 @@ export function varSections(script: string): ReadonlyMap<string, VarSection> {
     }
   };
 
+  // A chain call such as `|from()` begins a node, and the calls after it are that node's properties.
   let node = '';
   const calls = statements.flatMap((statement) => partsOf(statement)).filter((part) => part.kind === 'call');
 

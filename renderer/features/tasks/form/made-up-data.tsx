@@ -15,16 +15,21 @@ export function MadeUpData({
   readonly known: readonly KnownMeasurement[];
 }): ReactElement | null {
   const actions = useActions();
-  const isLab = useCanBreak();
+  const isLiveLab = useCanBreak();
+
+  // `text` describes data that fits the rule. `written` is what the lab is writing under that name, if anything.
   const { name, text } = madeUpSeries(rule);
   const written = useHost((host) => host.series?.find((series) => series.name === name)?.text);
+
   const { measurement, field, kind, db, rp } = rule;
   const fields = measurementOf(rule, known)?.fields;
   const hasArrived = kind === 'deadman' ? fields !== undefined : fields?.includes(field) === true;
   const isNamed = measurement !== '' && (kind === 'deadman' || field !== '');
-  if (!isLab || !isNamed || (hasArrived && written === undefined)) return null;
+  const hasRealData = hasArrived && written === undefined;
+  if (!isLiveLab || !isNamed || hasRealData) return null;
 
   const what = kind === 'deadman' ? measurement : `${measurement}.${field}`;
+  // Null stops the series.
   const write = async (next: string | null): Promise<void> => void (await actions.writeSeries(name, next, { db, rp }));
 
   return (

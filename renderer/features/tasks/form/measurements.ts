@@ -130,6 +130,8 @@ function proposeGroupTag(tags: readonly (readonly [tag: string, values: readonly
 export function groupingsOf({ tags }: KnownMeasurement): readonly (readonly string[])[] {
   const names = [...tags.keys()];
   const others = names.filter((tag) => tag !== 'host');
+
+  // A tag with a single value tells no series apart. Just two tags are offered as a pair all the same.
   const varying = others.filter((tag) => others.length === 2 || tags.get(tag)?.length !== 1);
 
   // A host has several disks or interfaces, so each tag is offered together with it.
@@ -139,7 +141,10 @@ export function groupingsOf({ tags }: KnownMeasurement): readonly (readonly stri
     ...varying.flatMap((first, at) => varying.slice(at + 1).map((second) => [first, second])),
   ];
   const combined = [...host, ...varying];
-  return [[], ...names.map((tag) => [tag]), ...pairs, ...(combined.length > 2 ? [combined] : [])];
+
+  const groupings = [[], ...names.map((tag) => [tag]), ...pairs];
+  if (combined.length > 2) groupings.push(combined);
+  return groupings;
 }
 
 interface FieldTally {
@@ -159,6 +164,9 @@ interface Tally extends Pick<KnownMeasurement, 'db' | 'rp' | 'name'> {
   readonly tags: Map<string, Set<string>>;
 }
 
+/**
+ * Adds a block to the tally. A block has points of one measurement in columns, and `tagIds` has each row's series.
+ */
 function countBlock(tally: Tally, block: Block): void {
   tally.points += block.length;
   for (const { name, column } of block.fields) {
@@ -188,13 +196,15 @@ function countBlock(tally: Tally, block: Block): void {
 
 const sparseBelow = { points: 50, pointsPerSeries: 4 };
 
+const onlyRises = ({ rises, falls }: FieldTally): boolean => rises >= counterRises && falls === 0;
+
 function summarise({ fields, tags, ...rest }: Tally): KnownMeasurement {
   const series = Math.max(1, ...Array.from(fields.values(), ({ latest }) => latest.size));
   return {
     ...rest,
     isSparse: rest.points < Math.min(sparseBelow.points, sparseBelow.pointsPerSeries * series),
     fields: [...fields].toSorted(([a, x], [b, y]) => y.points - x.points || a.localeCompare(b)).map(([name]) => name),
-    counters: [...fields].flatMap(([name, { rises, falls }]) => (rises >= counterRises && falls === 0 ? [name] : [])),
+    counters: [...fields].filter(([, field]) => onlyRises(field)).map(([name]) => name),
     tags: new Map(
       [...tags].toSorted(([a], [b]) => a.localeCompare(b)).map(([name, values]) => [name, [...values].toSorted()]),
     ),
@@ -207,6 +217,7 @@ export function takeFor(
   field: string,
   measurement: KnownMeasurement | undefined,
 ): Rule['take'] {
+  // Any other calculation is the user's own choice, and stays.
   const isProposed = take === 'mean' || (take === 'rate' && isCounter);
   if (!isProposed || measurement === undefined) return take;
   if (measurement.isSparse && kind === 'threshold') return 'point';

@@ -50,16 +50,16 @@ export function MessageField({ rule, onChange, example }: MessageFieldProps): Re
 }
 
 /** The template variables available in this rule's message, each with a short description. */
-function variablesOf({ kind, take, field, each }: Rule): readonly (readonly [string, string])[] {
-  const shown = [
+function variablesOf({ kind, take, field, each: groupTags }: Rule): readonly (readonly [string, string])[] {
+  const roundedAndLimit = [
     ['{{ index .Fields "rounded" }}', 'the same, rounded'],
     ['{{ index .Fields "limit" }}', 'the threshold of this level'],
   ] as const;
   const values = {
-    threshold: [['{{ index .Fields "value" }}', `the ${takeName(take)} ${field}`], ...shown],
+    threshold: [['{{ index .Fields "value" }}', `the ${takeName(take)} ${field}`], ...roundedAndLimit],
     relative: [
       ['{{ index .Fields "change" }}', 'how much it changed'],
-      ...shown,
+      ...roundedAndLimit,
       ['{{ index .Fields "now.value" }}', `the ${takeName(take)} ${field}`],
       ['{{ index .Fields "before.value" }}', 'the previous value'],
     ],
@@ -70,7 +70,7 @@ function variablesOf({ kind, take, field, each }: Rule): readonly (readonly [str
     ['{{ .ID }}', 'which alert, such as cpu_low:web-03'],
     ['{{ .Level }}', 'OK, WARNING or CRITICAL'],
     ...values[kind],
-    ...each.map((tag) => [`{{ index .Tags ${JSON.stringify(tag)} }}`, `the ${tag}`] as const),
+    ...groupTags.map((tag) => [`{{ index .Tags ${JSON.stringify(tag)} }}`, `the ${tag}`] as const),
     ['{{ .Time }}', 'when it happened'],
     ['{{ .Duration }}', 'how long it has lasted'],
     ['{{ .TaskName }}', 'the name of this task'],

@@ -20,7 +20,7 @@ interface MoreProps extends Omit<RulePartProps, 'known'> {
   readonly example: string | null;
   /** The task's ID. */
   readonly id: string;
-  /** Null for a saved task, which stays on the members that have it. */
+  /** The members that a new task is not saved on. Null for a saved task, which stays on the members that have it. */
   readonly leftOut: readonly string[] | null;
 }
 
@@ -50,6 +50,9 @@ export function MoreFields(props: MoreProps): ReactElement {
 }
 
 function FoldedFields({ rule, set, example, id, leftOut }: MoreProps): ReactElement {
+  const usedLevels = (['warn', 'crit'] as const).filter((level) => rule.limits[level].value !== null);
+  const expectsData = rule.expectData !== '';
+
   return (
     <>
       <div className="col-span-full">
@@ -57,17 +60,15 @@ function FoldedFields({ rule, set, example, id, leftOut }: MoreProps): ReactElem
       </div>
       <TopicField value={rule.topic} onChange={(topic) => set({ topic })} />
       {rule.kind === 'threshold' &&
-        (['warn', 'crit'] as const)
-          .filter((level) => rule.limits[level].value !== null)
-          .map((level) => (
-            <SelectField
-              key={level}
-              label={`${level === 'warn' ? 'Warning' : 'Critical'} if it is`}
-              value={rule.limits[level].is}
-              options={comparisons.map((value) => ({ value, name: comparisonName(value) }))}
-              onChange={(is) => set(withLimit(rule, level, { ...rule.limits[level], is }))}
-            />
-          ))}
+        usedLevels.map((level) => (
+          <SelectField
+            key={level}
+            label={`${level === 'warn' ? 'Warning' : 'Critical'} if it is`}
+            value={rule.limits[level].is}
+            options={comparisons.map((value) => ({ value, name: comparisonName(value) }))}
+            onChange={(is) => set(withLimit(rule, level, { ...rule.limits[level], is }))}
+          />
+        ))}
       <div className="col-span-full flex flex-wrap gap-x-6">
         <CheckField
           label="Send only when the level changes"
@@ -77,12 +78,12 @@ function FoldedFields({ rule, set, example, id, leftOut }: MoreProps): ReactElem
         {rule.kind !== 'deadman' && (
           <CheckField
             label="Report it as a problem if its data stops"
-            isOn={rule.expectData !== ''}
+            isOn={expectsData}
             onChange={(isOn) => set({ expectData: isOn ? '15m' : '' })}
           />
         )}
       </div>
-      {rule.kind !== 'deadman' && rule.expectData !== '' && (
+      {rule.kind !== 'deadman' && expectsData && (
         <DurationField label="Longest pause" value={rule.expectData} onChange={(expectData) => set({ expectData })} />
       )}
       {leftOut !== null && <SaveOn id={id} leftOut={leftOut} />}
@@ -109,7 +110,8 @@ function TopicField(field: { readonly value: string; readonly onChange: (topic: 
 
 function SaveOn({ id, leftOut }: { readonly id: string; readonly leftOut: readonly string[] }): ReactElement {
   const members = useMemberNames();
-  if (useTaskSharing().isSavedOnce({ id })) return <p className="col-span-full text-xs text-ink-2">{everywhere}</p>;
+  const isSharedByAll = useTaskSharing().isSavedOnce({ id });
+  if (isSharedByAll) return <p className="col-span-full text-xs text-ink-2">{everywhere}</p>;
 
   return (
     <div role="group" aria-label="Save on" className="col-span-full flex flex-wrap items-center gap-x-4">

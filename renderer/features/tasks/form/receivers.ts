@@ -44,6 +44,8 @@ export function receiversOf({ tasks, handlers, entries }: Setup): readonly Recei
   const globals = globalKinds(entries);
   const wiring = wiringOf(handlers, { globals: globals.map(({ kind }) => kind), obstacle: () => null });
   const scripts = tasks.map(({ id, script, vars }) => ({ id, outline: outlineOf(id, script, { vars: varsOf(vars) }) }));
+
+  // A route leads from a task's alert node, `via` one or more handlers, to a receiver. Its `levels` take that way.
   const routes = scripts.flatMap(({ outline }) => routesOf(outline, wiring)).filter(isSending);
 
   const tasksReaching = ({ topic, id }: HandlerSpec): readonly string[] =>
@@ -90,7 +92,8 @@ export function handlerReceiver(handler: HandlerSpec, tasks: readonly string[]):
 function toReceiver(handler: HandlerSpec, source: Pick<Receiver, 'origin' | 'isOfTopic' | 'tasks'>): Receiver | null {
   const { kind } = handler;
   const definition = handlerKind(kind);
-  if (definition?.role === null) return null;
+  const onlyPassesOn = definition?.role === null;
+  if (onlyPassesOn) return null;
 
   const options = handler.options ?? {};
   const entry = chosenEntry(handler);

@@ -21,6 +21,8 @@ export const canSendForReal = ({ connection, lab: { plan } }: HostState): boolea
 const link = 'ml-1 font-medium text-ink-1 underline underline-offset-[3px]';
 
 export function RedirectionNote(): ReactElement | null {
+  // `keepsAlerts` sends all alerts to the inbox, for good. `catchesAlerts` does so for those that would leave this
+  // computer, and can be switched. `isBundled` means that the lab runs our own members.
   const { keepsAlerts, catchesAlerts, isBundled } = useHost((host) => host.lab.plan);
   const [isAsking, setAsking] = useState(false);
   const actions = useActions();
@@ -62,6 +64,8 @@ export function SendForRealDialog({ added = null, onClose }: SendForRealProps): 
   const { read, again } = useReceivers(useMemberNames());
   const saved =
     read?.ok === true ? read.value.filter(({ mayLeave, origin }) => mayLeave && origin !== added?.origin) : null;
+
+  // The receivers on other computers. Null until all members have been read.
   const outside = saved && added ? [added, ...saved] : saved;
 
   const send = async (): Promise<void> => {
@@ -113,9 +117,11 @@ export function ReplaceAddressDialog({
 }): ReactElement {
   const { read, again } = useReceivers(useAnswering());
   // A handler that names no entry may use the same one as a handler that does.
-  const isSame = ({ kind, entry }: Receiver): boolean =>
-    kind === handler.kind && (chosenEntry(handler) === '' || ['', chosenEntry(handler)].includes(entry));
-  const others = read?.ok === true ? [...new Set(read.value.filter(isSame).flatMap(({ tasks }) => tasks))] : null;
+  const ownEntry = chosenEntry(handler);
+  const maySendThere = ({ kind, entry }: Receiver): boolean =>
+    kind === handler.kind && (ownEntry === '' || entry === '' || entry === ownEntry);
+
+  const others = read?.ok === true ? [...new Set(read.value.filter(maySendThere).flatMap(({ tasks }) => tasks))] : null;
   const affected = others?.filter((id) => id !== task) ?? null;
 
   return (

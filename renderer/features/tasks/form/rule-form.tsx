@@ -31,6 +31,7 @@ interface RuleFormProps {
 export function RuleForm({ task, rule, destination, step, example }: RuleFormProps): ReactElement {
   const { id } = task.content;
   const draft = useRuleDraft(task, rule);
+  const isNewTask = task.start !== null;
 
   const part = { rule, known: draft.known, set: (changed: Partial<Rule>) => draft.setRule({ ...rule, ...changed }) };
 
@@ -58,15 +59,18 @@ export function RuleForm({ task, rule, destination, step, example }: RuleFormPro
           <DestinationFields of={destination} task={id} />
         </Editable>
         {destination.chosen.kind !== 'inbox' && <RedirectionNote />}
-        <MoreFields {...part} example={example} id={id} leftOut={task.start === null ? null : task.form.leftOut} />
+        <MoreFields {...part} example={example} id={id} leftOut={isNewTask ? task.form.leftOut : null} />
       </RuleStep>
     </div>
   );
 }
 
-/** A window ends by the time of its data, so it never tests the last point before a pause. */
+/**
+ * Warns if points are rare. A window ends by the time of its data, so it never tests the last point before a pause.
+ */
 function WaitingWindow({ draft: { rule, known, setRule } }: { readonly draft: RuleDraft }): ReactElement | null {
-  if (rule.kind !== 'threshold' || rule.take === 'point' || measurementOf(rule, known)?.isSparse !== true) return null;
+  const hasWindow = rule.kind === 'threshold' && rule.take !== 'point';
+  if (!hasWindow || measurementOf(rule, known)?.isSparse !== true) return null;
 
   return (
     <p role="note" className="col-span-full flex items-center gap-2 text-xs text-ink-2">

@@ -12,9 +12,47 @@ import { useRefusal } from '../../../ui/refusals.ts';
 import type { DestinationField } from './destination.ts';
 import { serviceFieldProblem, type RuleDestination } from './use-destination.ts';
 
-/** The two choices that are no workspace. No workspace has a line break in its name. */
+/** A choice of address is the name of a workspace, or one of these. No workspace has a line break in its name. */
+const defaultAddress = '';
 const newAddress = '\nnew';
 const ownAddress = '\nown';
+
+/** Stands in a Teams handler for the address that the user is typing, because a draft must not store a secret. */
+const urlBeingTyped = '';
+
+interface AddressState {
+  /** The workspaces that the members have an address for. */
+  readonly savedNames: readonly string[];
+  /** The choice that the handler uses now. */
+  readonly current: string;
+  /** True if the typed address becomes the service's default one, so that there is nothing to choose. */
+  readonly isFirstAddress: boolean;
+  readonly isNewAddress: boolean;
+}
+
+function addressState({ key }: DestinationField, { chosen, service }: RuleDestination): AddressState {
+  const { workspace = defaultAddress, 'channel-url': ownUrl } = chosen.options;
+  const isTeams = chosen.kind === 'teams';
+  const hasOwnUrl = ownUrl !== undefined;
+  const hasTyped = service.drafts !== undefined;
+
+  // A member never shows a secret. It reports `true` if one is set.
+  const entries = service.entries.filter((entry) => {
+    const hasSecretAddress = !isTeams && entry.options[key] === true;
+    return isInUse(entry) || hasSecretAddress;
+  });
+
+  // The entry of the members' configuration that the handler uses, and whether it must be added first.
+  const usedEntry = service.need?.change;
+  const isTypingDefault = hasTyped && workspace === defaultAddress && !hasOwnUrl;
+
+  return {
+    savedNames: entries.map(({ name }) => name),
+    current: hasOwnUrl ? ownAddress : (usedEntry?.name ?? defaultAddress),
+    isFirstAddress: entries.length === 0 || isTypingDefault,
+    isNewAddress: ownUrl === urlBeingTyped || usedEntry?.kind === 'add' || hasTyped,
+  };
+}
 
 /** Offers the saved addresses. A new one becomes another workspace, or for Teams an option of the rule's handler. */
 export function WebhookFields({
@@ -28,34 +66,34 @@ export function WebhookFields({
 }): ReactElement {
   const { chosen, service, saved } = destination;
   const isTeams = chosen.kind === 'teams';
-  const { workspace = '', 'channel-url': ownUrl, ...otherOptions } = chosen.options;
+  const { workspace: _, 'channel-url': __, ...otherOptions } = chosen.options;
+  const { savedNames, current, isFirstAddress, isNewAddress } = addressState(field, destination);
 
-  const entries = service.entries.filter((entry) => isInUse(entry) || (!isTeams && entry.options[field.key] === true));
-  const isFirstAddress =
-    entries.length === 0 || (service.drafts !== undefined && workspace === '' && ownUrl === undefined);
-  const isNewAddress = ownUrl === '' || service.need?.change.kind === 'add' || service.drafts !== undefined;
-  const current = ownUrl === undefined ? (service.need?.change.name ?? '') : ownAddress;
-
-  const names = new Set(entries.map(({ name }) => name));
+  const names = new Set(savedNames);
   if (!isNewAddress && current !== ownAddress) names.add(current);
+
   const options = Array.from(names, (value) => ({
     value,
-    name: value === '' ? 'The default address' : `Saved as ${value}`,
+    name: value === defaultAddress ? 'The default address' : `Saved as ${value}`,
   }));
   if (isTeams && saved?.options?.['channel-url']) options.push({ value: ownAddress, name: 'This rule’s own address' });
   options.push({ value: newAddress, name: 'New address' });
 
   const optionsFor = (value: string): Destination['options'] => {
-    if (value !== newAddress) return value === '' ? {} : { workspace: value };
-    if (isTeams) return { 'channel-url': '' };
+    if (value === defaultAddress) return {};
+    if (value !== newAddress) return { workspace: value };
+    if (isTeams) return { 'channel-url': urlBeingTyped };
 
     const taken = service.entries.map(({ name }) => name);
     return { workspace: freeName(task, taken) };
   };
 
+  const returnToSaved = (): void => destination.choose(null);
+
   const choose = (value: string): void => {
     service.discard();
-    destination.choose(value === ownAddress ? null : { ...chosen, options: { ...otherOptions, ...optionsFor(value) } });
+    if (value === ownAddress) returnToSaved();
+    else destination.choose({ ...chosen, options: { ...otherOptions, ...optionsFor(value) } });
   };
 
   // An entry that has no address anywhere can take one. If only some members lack it, the user enters it for all.
@@ -88,7 +126,9 @@ export function ServiceField({
   readonly service: ServiceInput;
 }): ReactElement {
   const { key, label, placeholder, isWide, isWebhook } = field;
-  const { need, drafts, setDrafts, refused } = service;
+  const { need: usedEntry, drafts, setDrafts, refused } = service;
+
+  // If a member has refused this option in the last save, the field gets the focus.
   const refusedText = refused?.key === key ? refused.text : null;
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -96,21 +136,31 @@ export function ServiceField({
   }, [refusedText]);
 
   const [isShown, setShown] = useState(false);
-  const refusal = useRefusal('configure');
-  const option = need && fieldsOf(need.change.section)[key];
-  const held = need?.held[key];
+  const whyForbidden = useRefusal('configure');
+
+  // `usedEntry` is the service's entry in the members' configuration. It is undefined until that has been read.
+  const option = usedEntry && fieldsOf(usedEntry.change.section)[key];
+  const valueOnMembers = usedEntry?.held[key];
+  const isServiceEnabled = usedEntry?.isOn === true;
+
   const draft = drafts?.[key];
   const isSecret = option?.secret ?? true;
-  const hasSavedSecret = need?.isOn === true && isSecret && !isWebhook && Boolean(held);
-  const saved = isSecret ? '' : textOf(masked(held));
+  const hasSavedSecret = isServiceEnabled && isSecret && !isWebhook && Boolean(valueOnMembers);
+  const saved = isSecret ? '' : textOf(masked(valueOnMembers));
 
   const change = (text: string): void => {
     const next = { ...drafts, [key]: text === saved ? undefined : text };
-    setDrafts(Object.values(next).some((entered) => entered !== undefined) ? next : undefined);
+    const hasChanges = Object.values(next).some((entered) => entered !== undefined);
+
+    // Without drafts, Save leaves the service alone.
+    setDrafts(hasChanges ? next : undefined);
   };
 
   return (
-    <div title={refusal} className={classes('relative', isWide === true && 'col-span-2', isSecret && '[&_input]:pr-8')}>
+    <div
+      title={whyForbidden}
+      className={classes('relative', isWide === true && 'col-span-2', isSecret && '[&_input]:pr-8')}
+    >
       <TextField
         label={label}
         isMono={isSecret}
@@ -119,7 +169,7 @@ export function ServiceField({
         placeholder={hasSavedSecret ? 'saved; type to replace it' : placeholder}
         ref={input}
         error={serviceFieldProblem(service, field) ?? refusedText}
-        disabled={refusal !== undefined}
+        disabled={whyForbidden !== undefined}
         onChange={change}
       />
       {isSecret && typeof draft === 'string' && (

@@ -16,6 +16,8 @@ export function ShippedForm({ draft }: { readonly draft: TaskDraft }): ReactElem
   const { form: task, variables: rows } = draft;
   const shipped = shippedScript(task.shipped);
   const { measurement } = ruleFacts(shipped);
+
+  // The rule reads the database in which its measurement has arrived in the last 5 minutes, preferably Telegraf's.
   const { known, ...recent } = useRuleData(measurement, 300);
   const places = known.filter((other) => other.name === measurement && other.points > 0);
   const place = places.find(({ db }) => db === 'telegraf') ?? places[0];

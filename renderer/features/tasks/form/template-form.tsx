@@ -35,10 +35,11 @@ function TemplateBody({
   readonly template: ListedTemplate;
 }): ReactElement {
   const { content, variables: rows } = draft;
+  const isNewTask = draft.start !== null;
 
   return (
     <>
-      {draft.start !== null && <WhatIsMissing rows={rows} />}
+      {isNewTask && <WhatIsMissing rows={rows} />}
       <div className={formSection}>
         <Editable>
           <SelectField

@@ -51,7 +51,10 @@ export function varsToSend(rows: readonly TemplateRow[], isExisting: boolean): R
 
 function rowOf(name: string, variable: ScriptVar, typed: string | undefined, line: number): TemplateRow {
   const { type, description } = variable;
-  const preset = variable.value === null && type !== 'star' ? null : textOf(variable);
+
+  // A star has no value, because its type says it all.
+  const hasDefault = variable.value !== null || type === 'star';
+  const preset = hasDefault ? textOf(variable) : null;
   const text = typed ?? preset ?? '';
   const isChanged = typed !== undefined && typed !== preset;
 
@@ -59,6 +62,7 @@ function rowOf(name: string, variable: ScriptVar, typed: string | undefined, lin
   // user has not edited the field.
   const isMissing = text === '' && (type !== 'string' || (preset === null && typed === undefined));
   const read = isMissing ? null : readText(type, text);
+  const mustBeSent = isChanged || !hasDefault;
 
   return {
     name,
@@ -70,7 +74,7 @@ function rowOf(name: string, variable: ScriptVar, typed: string | undefined, lin
     isMissing,
     line,
     error: read?.ok === false ? read.error : null,
-    value: read?.ok === true && (isChanged || preset === null) ? { type, value: read.value, description: '' } : null,
+    value: read?.ok === true && mustBeSent ? { type, value: read.value, description: '' } : null,
   };
 }
 

@@ -18,9 +18,11 @@ interface Typed<T> {
 interface TypedText {
   readonly text: string;
   readonly error: string | null;
+  /** Call it with each text that the user types. */
   readonly type: (text: string) => void;
 }
 
+/** Keeps the text of a field for `value`. `format` writes a value as text, and `read` parses a text. */
 function useTyped<T>(
   value: T,
   format: (value: T) => string,

@@ -67,7 +67,11 @@ export function useDestination(draft: TaskDraft): RuleDestination {
   const hasOwnHandlers = outline.known !== 'nothing' && outline.alerts.some(({ handlers }) => handlers.length > 0);
   const mayUseInbox = draft.start !== null && isLab && isOffered && !hasOwnHandlers;
 
-  const usual = { kind: mayUseInbox && topic !== '' && others?.length === 0 ? 'inbox' : '', options: {} };
+  // A lab's new rule sends to the inbox if nobody else would hear it. The empty kind means no handler of its own.
+  const isUnheard = topic !== '' && others?.length === 0;
+  const usual = { kind: mayUseInbox && isUnheard ? 'inbox' : '', options: {} };
+
+  // What the user has entered comes first, then the saved handler, and then the usual destination.
   const drafted = isOffered && !isLocked ? draft.form.destination : null;
   const entered = drafted && completed(drafted, saved);
   const chosen = entered ?? (saved === undefined || topic === '' ? usual : destinationOf(saved, inboxPort));
@@ -122,11 +126,14 @@ function useSavedHandlers({ content, saved: task, holders }: TaskDraft) {
   const topics = useStable([...new Set([...before, ...after])]);
   const read = useHandlers(member, topics, { everyMs: 5_000 * topics.length });
 
+  // The handler with the rule's name is the rule's own (`saved`), unless other rules may reach it too.
   const named = [...read.values()]
     .flatMap(({ handlers }) => handlers ?? [])
     .find(({ id }) => id === handlerIdOf(content.id));
   const isLocked = named !== undefined && !isOnlyFor(named, content.id);
   const saved = isLocked ? undefined : named;
+
+  // The rule's handler stays in its topic if the script still has that. `inTopic` is null until it has been read.
   const topic = after.find((name) => name === saved?.topic) ?? after[0] ?? '';
   const inTopic = topic === '' ? [] : (read.get(topic)?.handlers ?? null);
 
@@ -147,7 +154,10 @@ function useSavedHandlers({ content, saved: task, holders }: TaskDraft) {
   };
 }
 
-/** What is wrong with the text in one of the service's fields. */
+/**
+ * What is wrong with the text in one of the service's fields. `drafts` are the typed texts, and `need` is the
+ * service's entry on the members, with its present values in `held`.
+ */
 export function serviceFieldProblem(
   { need, drafts }: ServiceInput,
   { key, isWebhook }: DestinationField,
@@ -174,15 +184,20 @@ function findInputProblem(handler: HandlerSpec, service: ServiceInput, hasInbox:
 
   // A lone workspace counts as the default one only until there is a second.
   const hasDefault = service.entries.some(({ name, options }) => name === '' || options['default'] === true);
-  if (service.need?.change.kind === 'add' && service.entries.length > 0 && !hasDefault)
+  const addsEntry = service.need?.change.kind === 'add';
+  if (addsEntry && service.entries.length > 0 && !hasDefault)
     return 'In Configuration, first make a saved workspace the default, so that other rules keep their address.';
 
   const fields = (destinationFields[handler.kind] ?? []).filter(({ of }) => of === 'service');
   const wrong = fields.find((field) => serviceFieldProblem(service, field) !== null);
   if (wrong !== undefined) return `Correct “${wrong.label}”.`;
-  if (service.drafts !== undefined)
-    return service.need === undefined ? 'The members’ configuration has not been read yet.' : null;
-  if (service.need?.change.kind === 'add' || handler.options?.['channel-url'] === '') return 'Enter the new address.';
+
+  const hasTyped = service.drafts !== undefined;
+  const isConfigurationRead = service.need !== undefined;
+  if (hasTyped) return isConfigurationRead ? null : 'The members’ configuration has not been read yet.';
+
+  const lacksTeamsAddress = handler.options?.['channel-url'] === '';
+  if (addsEntry || lacksTeamsAddress) return 'Enter the new address.';
 
   // The inbox takes the alerts of a service that has no address yet.
   const [first] = fields;

@@ -16,7 +16,7 @@ import { receiversOf, type Receiver } from './receivers.ts';
 
 type Receivers = Result<readonly Receiver[], string>;
 
-/** `read` is null until every member has answered, and an error if one of them has failed. */
+/** `read` is null until every member has answered, and an error if one of them has failed. `again` reads anew. */
 export function useReceivers(names: readonly string[]) {
   const api = useMemberApi();
   const members = useStable(names);
@@ -42,6 +42,7 @@ function mergeAnswers(answers: readonly Receivers[]): Receivers {
     if (!answer.ok) return answer;
 
     for (const receiver of answer.value) {
+      // Two receivers are the same if they differ only in their tasks.
       const key = JSON.stringify({ ...receiver, tasks: [] });
       const tasks = new Set([...(distinct.get(key)?.tasks ?? []), ...receiver.tasks]);
       distinct.set(key, { ...receiver, tasks: [...tasks] });

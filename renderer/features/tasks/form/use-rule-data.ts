@@ -9,13 +9,18 @@ import { type TryDataState, useTryData } from '../view/try-data.ts';
 
 const noData = { writes: [] };
 
-/** `measurement` is null for the list of all, which is no rule's page. */
+/**
+ * The points of the last `seconds`, and the measurements that are `known` from them or by name. With a null
+ * `measurement`, it is for a list of all measurements, and a connection reads only their names.
+ */
 export function useRuleData(
   measurement: string | null,
   seconds: number,
 ): TryDataState & { readonly known: readonly KnownMeasurement[] } {
   const isLab = useIsLab();
   const { stored, error } = useStoredMeasurements(measurement === null ? null : [measurement]);
+
+  // Undefined in a lab, and until a connection's InfluxDB has listed its measurements.
   const isStored = stored?.some(({ name }) => name === measurement);
 
   const allPoints = { kind: 'recent', seconds } as const;
@@ -23,11 +28,12 @@ export function useRuleData(
   const rulePoints = canRead ? { ...allPoints, measurements: [measurement], isForRule: true } : null;
   const read = useTryData(isLab ? allPoints : rulePoints);
 
+  // The members also report what has arrived, by name only. No task can read points without a retention policy.
   const arrivals = useArrivals().filter(({ rp }) => rp !== '');
   const arrived = useStable(arrivals.map(({ db, rp, measurement: name }) => ({ db, rp, name, fields: [], tags: [] })));
 
   const known = useMemo(() => {
-    // The form must not begin with a bare name while the points are being read.
+    // A lab's arrivals wait until its points have been read, or the form would begin with a name without fields.
     const namedOnly = stored ?? (read.data === null ? [] : arrived);
     return withStored(measurementsIn(read.data?.writes ?? []), namedOnly);
   }, [read.data, stored, arrived]);

@@ -38,6 +38,8 @@ function useProposal({ rule, script }: NewTask, known: readonly KnownMeasurement
 
   // A field that the user has deleted must not come back.
   const hasHadField = useRef(script !== null);
+
+  // The draft has no script until its first change.
   const isUntouched = script === null;
   const arrived = measurementOf(rule, known);
 
@@ -48,6 +50,7 @@ function useProposal({ rule, script }: NewTask, known: readonly KnownMeasurement
     const lacksField = !hasHadField.current && rule.kind !== 'deadman' && arrived.fields.length > 0;
     if (!isUntouched && !lacksField) return;
 
+    // A lab's sample topic is about the CPU, so other measurements get a topic of their own there.
     const usualTopic = arrived.name === 'cpu' || !isLab ? topicWithHandlers : topicFor(arrived.name);
     const proposed = {
       ...withMeasurement(rule, arrived),

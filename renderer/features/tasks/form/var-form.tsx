@@ -38,7 +38,11 @@ export const formSection = 'grid grid-cols-1 gap-2.5 border-b border-line-1 px-5
 
 export function VarForm({ script, rows, ...fieldProps }: VarFormProps): ReactElement {
   const used = useMemo(() => varSections(script), [script]);
+
+  // Only Chronograf's scripts have this var.
   const isChronograf = rows.some(({ name }) => name === 'triggerType');
+
+  // A var without a default must be filled in, so it is never folded away with the `others`.
   const sectionOf = ({ name, preset }: TemplateRow): VarSection | undefined =>
     used.get(name) ?? (preset === null ? 'Data' : undefined);
   const others = rows.filter((row) => sectionOf(row) === undefined);
@@ -98,8 +102,8 @@ function VarField({ row, help, earlier, earlierWord = 'was', onChange }: VarFiel
     type === 'string' && [text, before ?? ''].some((value) => secretsIn(`var ${name} = '${value}'`).length > 0);
   const isHidden = isSecret && !isShown;
   const isShort = ['int', 'float', 'duration', 'bool'].includes(type);
-  const isChanged =
-    before !== undefined && before !== text && !(isShort && text !== '' && Number(before) === Number(text));
+  const isSameNumber = isShort && text !== '' && Number(before) === Number(text);
+  const isChanged = before !== undefined && before !== text && !isSameNumber;
   const problem = error ?? (isMissing && preset !== null ? 'Enter a value.' : null);
 
   return (

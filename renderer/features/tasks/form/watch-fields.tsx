@@ -42,11 +42,12 @@ export function WatchFields(props: RulePartProps): ReactElement {
     else setMeasurement(withMeasurement(rule, next));
   };
 
-  const isNew = isTyping || arrived === undefined;
+  // A measurement that has not arrived is typed, and a known one is chosen from a list.
+  const isTextField = isTyping || arrived === undefined;
 
   return (
     <>
-      {isNew ? (
+      {isTextField ? (
         <TextField
           label="Measurement"
           value={rule.measurement}
@@ -78,7 +79,7 @@ export function WatchFields(props: RulePartProps): ReactElement {
         />
       )}
       <TagFields {...props} />
-      <PlaceFields {...props} isNeeded={isNew && (isTyping || rule.measurement !== '')} />
+      <PlaceFields {...props} isNeeded={isTextField && (isTyping || rule.measurement !== '')} />
     </>
   );
 }
@@ -93,7 +94,7 @@ function measurementOptions(measurements: readonly KnownMeasurement[]): readonly
   return [...options, { value: '', name: 'Another name…' }];
 }
 
-/** A known measurement brings its place. Once these fields have the focus, they stay, whatever is typed in them. */
+/** The database and the retention policy, which only an unknown measurement needs. Once focused, the fields stay. */
 function PlaceFields({
   rule,
   set,
@@ -124,9 +125,10 @@ function PlaceFields({
 function TagFields({ rule, set, known }: RulePartProps): ReactElement {
   const arrived = measurementOf(rule, known);
   const tags = [...(arrived?.tags ?? [])];
-  const filters = tags.flatMap(([tag, values]) =>
-    values.length < 2 && rule.only?.tag !== tag ? [] : values.map((value) => ({ tag, value })),
-  );
+
+  // A tag with one value filters nothing out, so it is offered only if the rule already uses it.
+  const filterTags = tags.filter(([tag, values]) => values.length >= 2 || rule.only?.tag === tag);
+  const filters = filterTags.flatMap(([tag, values]) => values.map((value) => ({ tag, value })));
   const exclusions = filters.map((filter) => ({ ...filter, isNot: true }) as const);
 
   return (

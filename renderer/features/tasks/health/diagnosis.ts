@@ -9,6 +9,7 @@ import type { TaskFacts } from '../../../shared/tasks/task-facts.ts';
 import { counted, dayAndTime, listed } from '../../../state/selectors/words.ts';
 import type { TaskRow } from '../task-rows.ts';
 
+/** The judge's `causes` each have `shown`: the kind and the label under which *Tasks* lists it, or null for none. */
 type Shown = NonNullable<(typeof causes)[Cause]['shown']>[0];
 
 /** What *Tasks* finds by itself, beside the judge's causes. */
@@ -27,10 +28,15 @@ function causeLabels({ areTroubled }: { readonly areTroubled: boolean }) {
   return Object.entries(causes)
     .filter(([cause, { state }]) => isTroubled({ state, cause }) === areTroubled)
     .sort(([, a], [, b]) => taskStates.indexOf(a.state) - taskStates.indexOf(b.state))
-    .flatMap(([, { shown }]) => (shown === null || shown[0] === 'unknown' ? [] : [shown]));
+    .map(([, { shown }]) => shown)
+    .filter((shown) => shown !== null)
+    .filter(([kind]) => kind !== 'unknown');
 }
 
-/** The label of each problem, worst first. Those before `differs` count in the verdict, and those from `untold` on are only notes. */
+/**
+ * The label of each problem, worst first. There are three runs: the severe ones, which count in the verdict; from
+ * `differs` on, those that only need attention; and from `untold` on, mere notes.
+ */
 export const problems = Object.fromEntries<string>([
   ...causeLabels({ areTroubled: true }),
   ...Object.entries(ownLabels),
@@ -64,7 +70,7 @@ export interface Evidence {
   readonly away: readonly string[];
   /** By member. One that lacks the task, or has not said, is missing. */
   readonly findings: ReadonlyMap<string, TaskFindings>;
-  /** See `SurveyedTask`. */
+  /** True if an original's task has had data, but none since the app began to watch. */
   readonly isInputUnseen: boolean;
   /** For InfluxData's servers, the verdict has one note about all handlers in scripts. */
   readonly areOriginals: boolean;
@@ -92,7 +98,10 @@ function* reportedProblems({ findings, facts }: Evidence): Iterable<Diagnosis> {
 
   for (const [cause, alike] of grouped(reported, (finding) => finding.cause)) {
     const [first] = alike;
-    const kind = ownOf(causes, cause)?.shown?.[0] ?? (isTroubled(first) ? 'other' : null);
+
+    // A cause without a label, such as one from a newer member, is listed only if it is trouble.
+    const [labelledKind] = ownOf(causes, cause)?.shown ?? [];
+    const kind = labelledKind ?? (isTroubled(first) ? 'other' : null);
     if (kind === null) continue;
 
     const lacksHandler = cause === 'unheard' || cause === 'receiver-lost';
@@ -151,7 +160,7 @@ function* definitionProblems(evidence: Evidence): Iterable<Diagnosis> {
 
   const missing = members.filter((member) => !row.holders.includes(member));
 
-  // Another copy of such a task would send every alert again.
+  // A task with handlers in its script may be on one member on purpose: another copy would send every alert again.
   const isMeantAlone = !areOriginals && facts.hasHandlers && model.status === 'enabled' && !isPlaced(model);
   if (missing.length > 0 && !isMeantAlone) {
     const where = missing.length > 3 ? counted(missing.length, 'member') : listed(missing);

@@ -58,6 +58,7 @@ export function healthRows(rows: readonly TaskRow[], readings: Readings, now: nu
   const { catalogs, findings, addresses, answering, areOriginals, sharesHandlers } = readings;
   const [catalog] = catalogs.values();
   const members = [...catalogs.keys()];
+  // If no member responds, the connection is lost, and no single member counts as away.
   const away = answering.length === 0 ? [] : members.filter((name) => !answering.includes(name));
 
   const alertsOf = readings.namesTasks ? namedAlerts(readings.alerts) : inferredAlerts(readings.alerts ?? [], rows);
@@ -108,6 +109,9 @@ function findingsAbout(task: string, findings: Readings['findings']): Evidence['
   return new Map(byMember.filter(([, health]) => health.length > 0));
 }
 
+/**
+ * The highest figures of any member. `recent` has the points that came in during its `ms`, and is null until known.
+ */
 function highestCounters({ id, type }: ListedTask, figures: Readings['figures']) {
   const counters = [...figures.values()].flatMap((tasks) => tasks.get(id) ?? []);
   const rates = counters.flatMap(({ recent }) => (recent === null ? [] : (1_000 * recent.input) / recent.ms));

@@ -30,12 +30,16 @@ export function HealthTable({ tasks, templates, view }: HealthTableProps): React
   const wirings = useWirings();
   const isQuiet = useIsQuiet();
   const project = useProject();
+
+  // The heading to scroll to, after its section was opened from the bar of `parked` sections below the list.
   const [revealed, setRevealed] = useState<string | null>(null);
   const { rows, parked } = listRows(tasks, templates, view, view.folded);
   const showsErrors = view.order === 'Errors';
 
   const box = useRef<HTMLDivElement>(null);
   const focusGrid = useCallback(() => box.current?.querySelector<HTMLElement>('[role=grid]')?.focus(), []);
+
+  // A row that is chosen from the start means that the user has come back from its page.
   const [isReturn] = useState(view.chosen !== null);
 
   useEffect(() => {
@@ -43,6 +47,7 @@ export function HealthTable({ tasks, templates, view }: HealthTableProps): React
     if (isReturn && document.activeElement?.matches('body, h1') === true) focusGrid();
   }, [focusGrid, isReturn]);
 
+  // A task that has a file in the lab's folder opens as that file, and any other as a page.
   const hasFile = (row: ListRow): boolean => {
     if (row.kind !== 'template') return taskFile(project, row.key) !== undefined;
     return project?.files.some(({ kind, path }) => kind === 'template' && idOfFile(path) === row.template.id) === true;
@@ -62,6 +67,7 @@ export function HealthTable({ tasks, templates, view }: HealthTableProps): React
     focusGrid();
   };
 
+  // Returns whether it has used the key.
   const onKey = ({ key }: KeyboardEvent, row: ListRow | undefined): boolean => {
     const folds = row?.kind === 'heading' && key === (row.isOpen ? 'ArrowLeft' : 'ArrowRight');
     if (row === undefined || !(folds || key === 'Enter' || key === ' ')) return false;

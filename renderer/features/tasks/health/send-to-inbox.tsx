@@ -13,10 +13,10 @@ import { useAddress, useCanBreak, useHost } from '../../../shared/app/lab-contex
 export function SendToInbox({ topic }: { readonly topic: string }): ReactElement | null {
   const api = useMemberApi();
   const [member] = useAnswering();
-  const isLab = useCanBreak();
+  const isLiveLab = useCanBreak();
   const address = useAddress(member ?? null);
   const port = useHost(({ lab }) => lab.plan.inboxPort);
-  if (!isLab || member === undefined) return null;
+  if (!isLiveLab || member === undefined) return null;
 
   const add = async (): Promise<void> => {
     const url = `http://127.0.0.1:${port}/t/${encodeURIComponent(topic)}`;

@@ -11,7 +11,9 @@ type AlertsOfTask = (task: string) => Pick<HealthRow, 'firing' | 'mayBeFiring'>;
 /** For members that name each alert's task. `alerts` is null until they have been read. */
 export function namedAlerts(alerts: readonly Firing[] | null): AlertsOfTask {
   const byTask = alerts && grouped(alerts, ({ task }) => task);
-  return (task) => ({ firing: byTask && (byTask.get(task) ?? []), mayBeFiring: false });
+  if (byTask === null) return () => ({ firing: null, mayBeFiring: false });
+
+  return (task) => ({ firing: byTask.get(task) ?? [], mayBeFiring: false });
 }
 
 /** An original names no task. An alert is a task's if no other script sends an ID of that form to its topic. */
@@ -25,13 +27,21 @@ export function inferredAlerts(alerts: readonly Firing[], rows: readonly TaskRow
   const possibleTasks = (alert: Firing): readonly string[] => {
     if (alert.task !== undefined) return [alert.task];
 
-    const fitting = (byTopic.get(alert.topic) ?? []).filter((task) => strandedBy(alert, [task], []) !== undefined);
+    const fitting = (byTopic.get(alert.topic) ?? []).filter((task) => mayHaveRaised(task, alert));
     return fitting.map(({ id }) => id);
   };
 
   const matches = alerts.map((alert) => ({ alert, tasks: possibleTasks(alert) }));
-  const certain = grouped(matches, ({ tasks }) => (tasks.length === 1 ? tasks[0] : undefined));
-  const suspects = new Set(certain.get(undefined)?.flatMap(({ tasks }) => tasks));
+  const unambiguous = matches.filter(({ tasks }) => tasks.length === 1);
+  const ambiguous = matches.filter(({ tasks }) => tasks.length > 1);
+
+  const certain = grouped(unambiguous, ({ tasks }) => tasks[0]);
+  const suspects = new Set(ambiguous.flatMap(({ tasks }) => tasks));
 
   return (task) => ({ firing: certain.get(task)?.map(({ alert }) => alert) ?? null, mayBeFiring: suspects.has(task) });
+}
+
+/** Whether the task's script makes such IDs in that topic. Then the alert would be stranded if the task were gone. */
+function mayHaveRaised(task: Parameters<typeof strandedBy>[1][number], alert: Firing): boolean {
+  return strandedBy(alert, [task], []) !== undefined;
 }

@@ -28,6 +28,7 @@ import { useSending, type Wirings } from './use-sending.ts';
 interface TaskCellsProps {
   readonly row: HealthRow;
   readonly wirings: Wirings;
+  /** Whether a task without listed alerts is known to have none. */
   readonly isQuiet: boolean;
   /** Whether the last column has the errors instead of the points. */
   readonly showsErrors: boolean;
@@ -39,6 +40,8 @@ export const TaskCells = memo(function TaskCells({ row, wirings, isQuiet, showsE
   const { icon, ink } = stateLook(row);
   const alerts = worstFirst(row.firing ?? []);
   const hasProblem = needsAttention(diagnosis);
+
+  // The worst open alert's level. A problem takes its place, and the alerts then move to a second line.
   const level = hasProblem ? undefined : alerts[0]?.level;
 
   return (
@@ -165,6 +168,7 @@ function alertNote({ state, sinceMs }: Firing): string {
 
 function WatchesCell({ row: { model, facts } }: { readonly row: HealthRow }): ReactElement {
   const condition = useMemo(() => {
+    // Only a script that fits the rule's form has a condition to show, and only if no var overrides it.
     const rule = hasVars(model.vars) ? null : ruleOf(model.script, freshRule);
     return rule === null ? '' : shortCondition(rule);
   }, [model]);

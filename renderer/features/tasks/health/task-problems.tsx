@@ -14,7 +14,7 @@ import { counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import type { Diagnosis } from './diagnosis.ts';
 
-/** A rule that could not be loaded has no row. */
+/** The problems that no task's row shows, such as a rule that could not be loaded. */
 const withoutRow: ReadonlySet<string> = new Set([
   'task-file-broken',
   'file-broken',
@@ -61,11 +61,14 @@ export function RowlessProblems(): ReactElement | null {
 /** A few words for a task that an InfluxDB outage has stopped. Null for any other. */
 export function useOutageText(id: string, { kind, text }: Diagnosis): string | null {
   return useVerdict(({ roots }) => {
+    // A failed query's error begins with its request. A silent task is concerned if the outage has left it without
+    // data.
     const isQueryError = kind === 'failing' && /^(GET|POST) https?:/.test(text);
     const isConcerned = (root: RootProblem): boolean =>
       isQueryError || starvedBy(root).some((problem) => tasksOf(problem).includes(id));
 
     const outage = roots.find((root) => root.code === 'influxdb-unreachable' && isConcerned(root));
-    return outage !== undefined && (isQueryError || kind === 'silent') ? `${problemTitle(outage)}.` : null;
+    const isExplainedByOutage = isQueryError || kind === 'silent';
+    return outage !== undefined && isExplainedByOutage ? `${problemTitle(outage)}.` : null;
   });
 }

@@ -34,6 +34,7 @@ export function findSending(outline: Outline, wiring: Wiring, inbox: string | nu
   if (outline.known === 'nothing')
     return { receivers: [], former: [], topics: [], note: outline.why === 'hidden' ? 'Hidden' : 'Unknown' };
 
+  // A route leads from an alert node, `via` handlers, to its `end`. One that only OKs take doesn't count.
   const routes = routesOf(outline, wiring).filter(({ levels }) => levels.some((level) => level !== 'OK'));
   const topics = topicsOnTheWay(outline, routes);
 
@@ -51,7 +52,7 @@ export function findSending(outline: Outline, wiring: Wiring, inbox: string | nu
   if (receivers.length > 0) return withNote(null);
   if (outline.alerts.length === 0) return withNote('Raises no alerts');
 
-  // The configuration may add a handler to every task.
+  // The configuration may add a handler to every task, so it takes the `services` to say that nobody gets the alerts.
   return withNote(wiring.services === null ? 'No handler' : 'Nobody');
 }
 

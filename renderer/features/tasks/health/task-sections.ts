@@ -11,10 +11,14 @@ export type Section = (typeof sections)[number];
 
 /** These begin folded, and then wait in a bar below the list. */
 export const lastSections: readonly Section[] = ['Disabled', 'Templates'];
+
+/** A shorter list has no headings. */
 const headingsFrom = 8;
 
 const worstLevel = ({ firing }: HealthRow): number =>
   (firing ?? []).reduce((worst, { level }) => Math.max(worst, severity[level]), 0);
+
+/** Lower is worse. It orders only the section *Needs attention*, so all other tasks get the same value. */
 const urgency = ({ diagnoses: [worst] }: HealthRow): number => (needsAttention(worst) ? rankOf(worst) : 0);
 
 /** The rows come sorted by name, which decides every tie. */

@@ -22,7 +22,7 @@ export function stateLook({ diagnoses: [diagnosis], mayBeFiring }: HealthRow) {
   return diagnosis.kind === 'well' && mayBeFiring ? { icon: CircleHelp, ink: 'text-suspect' } : lookOf(diagnosis);
 }
 
-/** Whether a task without listed alerts is known to have none. */
+/** Whether a task without listed alerts is known to have none: all alerts have been read, and each names its task. */
 export function useIsQuiet(): boolean {
   const { isWhole, alerts } = useFiring();
   return useMemo(() => isWhole && alerts?.every(({ task }) => task !== undefined) === true, [alerts, isWhole]);
@@ -37,8 +37,10 @@ export function quietState({ diagnoses: [{ kind }], firing, mayBeFiring, facts }
   if (kind === 'disabled') return 'Disabled';
   if (mayBeFiring) return 'May be firing';
 
-  const hasAlerts = facts.topics.length > 0 || facts.hasHandlers;
-  return firing !== null && isQuiet && hasAlerts ? 'OK' : 'Running';
+  // OK needs a task that can raise alerts, and proof that none is open.
+  const canAlert = facts.topics.length > 0 || facts.hasHandlers;
+  const areAlertsKnown = firing !== null && isQuiet;
+  return canAlert && areAlertsKnown ? 'OK' : 'Running';
 }
 
 /** An alert node with both a topic and a handler lists each alert twice. Here it appears once. */

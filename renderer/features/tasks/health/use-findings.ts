@@ -33,7 +33,7 @@ async function fetchFindings({ get }: Reading) {
   return list.ok ? ok(toFindings(list.value.tasks)) : list;
 }
 
-/** A member of 0.8.0 refuses the field `receivers`, and is not asked for it again. */
+/** `before` is the last reading, or null. A member of 0.8.0 refuses the field `receivers`, and is not asked again. */
 async function fetchWithReceivers(reading: Reading, before: Findings | null) {
   if (before?.hasReceivers === false) return fetchFindings(reading);
 
@@ -42,6 +42,7 @@ async function fetchWithReceivers(reading: Reading, before: Findings | null) {
   return before === null && list.error.code === 'refused' ? fetchFindings(reading) : list;
 }
 
+/** More tasks are read less often. */
 const everyMs = (value: Findings | null): number => Math.min(10_000, 2_000 + 12 * (value?.tasks.size ?? 0));
 const plainFindings = new SharedSource<Findings>({ read: fetchFindings, everyMs });
 const findingsWithReceivers = new SharedSource<Findings>({ read: fetchWithReceivers, everyMs });
@@ -68,16 +69,22 @@ function useReporting(): readonly LabMember[] {
   return useIsLost() ? members : members.filter(({ process }) => process === 'running');
 }
 
-/** Those of them that judge their own tasks. */
+/** The members whose findings count, and that judge their own tasks. Only those report the tasks' states. */
 export function useJudging(): readonly string[] {
-  return useStable(useReporting().flatMap(({ name, report }) => (report?.tasks?.states ? name : [])));
+  const judging = useReporting().filter(({ report }) => Boolean(report?.tasks?.states));
+  return useStable(judging.map(({ name }) => name));
+}
+
+/** The members whose findings count, and that the app has surveyed without an error. */
+function useSurveyed(): readonly LabMember[] {
+  return useReporting().filter(({ survey }) => survey?.error === null);
 }
 
 /** While the connection is lost: when the oldest of the findings that are still shown was read. Otherwise null. */
 export function useKeptFindingsAt(): number | null {
   const isLost = useIsLost();
   const judging = useJudging();
-  const surveyTimes = useReporting().flatMap(({ survey, seenAt }) => (survey?.error === null ? (seenAt ?? []) : []));
+  const surveyTimes = useSurveyed().flatMap(({ seenAt }) => seenAt ?? []);
   const readTimes = usePicked(useFindingsSource(), (lives) =>
     isLost ? judging.flatMap((name) => lives.get(name)?.readAt ?? []) : [],
   );
@@ -90,14 +97,10 @@ export function useKeptFindingsAt(): number | null {
 export function useFindings(): ReadonlyMap<string, Findings> {
   const judged = useValues(useFindingsSource(), useJudging());
   const surveyed = useStable(
-    useReporting().flatMap(({ name, survey }) =>
-      survey?.error === null
-        ? {
-            name,
-            tasks: survey.tasks.map(({ id, findings, isInputUnseen }) => ({ id, health: findings, isInputUnseen })),
-          }
-        : [],
-    ),
+    useSurveyed().map(({ name, survey }) => ({
+      name,
+      tasks: (survey?.tasks ?? []).map(({ id, findings, isInputUnseen }) => ({ id, health: findings, isInputUnseen })),
+    })),
   );
 
   return useMemo(

@@ -38,6 +38,8 @@ export function useOldestReading(members: readonly string[]): number {
 export function useHealth(members: readonly string[]): readonly HealthRow[] | null {
   const rows = useRows(members);
   const isExercise = useHost(({ exercise }) => exercise !== undefined);
+
+  // Null unless the connection is lost. The diagnoses then say how old they are.
   const keptAt = useKeptFindingsAt();
 
   return useMemo(() => {
@@ -61,15 +63,17 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
   const catalogs = useCatalogs(members);
   const figures = useValues(taskFigures, members);
   const loaded = useValues(loadedDefinitions, members);
-  const { alerts, capable } = useFiring();
+  const { alerts, capable: membersWithAlertApi } = useFiring();
   const addresses = useAddresses();
   const sharesHandlers = useScriptSharing();
   const findings = useFindings();
   const answering = useAnswering();
+
+  // Only InfluxData's Kapacitor lacks the API for alerts.
   const areOriginals = useLacks('alerts');
 
   const rows = useMemo(() => taskRows(new Map(Array.from(catalogs, ([name, { tasks }]) => [name, tasks]))), [catalogs]);
-  const namesTasks = capable.length > 0;
+  const namesTasks = membersWithAlertApi.length > 0;
 
   return useMemo(() => {
     if (catalogs.size === 0) return null;

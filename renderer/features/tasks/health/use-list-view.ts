@@ -27,6 +27,8 @@ const scrollTops = new WeakMap<LabBridge, number>();
 
 export function useListView(): ListView {
   const { bridge } = useLab();
+
+  // Another screen may have asked for a search, which replaces the remembered list.
   const text = useWantedSearch();
   if (text !== '') lists.set(bridge, { ...freshList, text, folded: [] });
   const [state, setState] = useState(lists.get(bridge) ?? freshList);
@@ -40,6 +42,7 @@ export function useListView(): ListView {
   return { ...state, change, top: scrollTops.get(bridge) ?? 0, onScroll: (top) => void scrollTops.set(bridge, top) };
 }
 
+/** The menus of the list's filter. Only the problems that some task has are offered, and the chosen one. */
 export function taskFacets(rows: readonly HealthRow[], view: ListView): readonly Facet<string>[] {
   const facet = (name: string, key: keyof TaskFilter, options: Facet<string>['options']): Facet<string> => ({
     name,

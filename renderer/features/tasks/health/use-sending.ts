@@ -34,7 +34,9 @@ interface ReadHandlers {
   readonly generation: number;
 }
 
+/** At rest, one topic is read this often. */
 const turnMs = 10_000;
+/** A reading of this age is outdated, even without a change. */
 const oldestMs = 600_000;
 
 /** The topics of each task on screen. */
@@ -42,6 +44,8 @@ const shownTopics = new Set<readonly string[]>();
 /** Rises whenever handlers may have changed. */
 let currentGeneration = 0;
 const outdate = (): void => void currentGeneration++;
+
+// Any change that the app sends to a member may concern handlers.
 onChange(outdate);
 
 const memberHandlers = new SharedSource<ReadHandlers>({ read: fetchHandlers, everyMs: () => 2_000 });
@@ -61,12 +65,14 @@ async function fetchHandlers({ get, getAtOnce = get, now }: Reading, before: Rea
   const due = urgent.length > 0 ? urgent : shown.toSorted((a, b) => readAt(a) - readAt(b)).slice(0, 1);
 
   for (const topic of due) {
+    // A topic's first reading doesn't wait in the queue of requests.
     const read = topics.has(topic) ? get : getAtOnce;
     const list = mayHaveHandlers(topic) ? await read(listHandlers(topic)) : ok({ handlers: [] });
     // After a failure, the last reading stays on the screen.
     if (!list.ok && list.error.code === 'unreachable') return list;
 
-    const afterFailure = !list.ok && list.error.code === 'not-found' ? [] : null;
+    const isUnknownTopic = !list.ok && list.error.code === 'not-found';
+    const afterFailure = isUnknownTopic ? [] : null;
     const handlers = list.ok ? list.value.handlers.map((handler) => ({ ...handler, topic })) : afterFailure;
     topics.set(topic, { handlers, generation, at: now });
   }
@@ -75,6 +81,9 @@ async function fetchHandlers({ get, getAtOnce = get, now }: Reading, before: Rea
   return ok({ topics, generation, globals, at: now });
 }
 
+/**
+ * The kinds of handlers that every task gets. Any handler's check lists them, but not before 0.8.0. Null if unknown.
+ */
 async function fetchGlobals(get: Reading['get']): Promise<readonly string[] | null> {
   const check = await get(checkHandler('log'));
   if (check.ok && check.value.globals !== undefined) return check.value.globals;
@@ -85,7 +94,9 @@ async function fetchGlobals(get: Reading['get']): Promise<readonly string[] | nu
 
 export type Wirings = ReadonlyMap<string, ReadHandlers>;
 
-/** By member. A cluster shares its handlers, so one member is enough. */
+/**
+ * The handlers, by member. A cluster shares them, so one member is enough, unless the members are not one cluster.
+ */
 export function useWirings(): Wirings {
   const asked = useAsked();
   const areApart = useHost((host) => host.members.some(({ clusterState }) => clusterState !== 'initialized'));

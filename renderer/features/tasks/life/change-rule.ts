@@ -51,7 +51,10 @@ export interface Changed {
   readonly remark: string | undefined;
 }
 
-/** Makes a change, and offers to retry until nothing is left or the user stops. */
+/**
+ * Makes a change, and offers to retry until nothing is left or the user stops. An intent says what the user wants.
+ * The host makes a plan from it, runs that, and answers with an outcome, which has the intent for what is left.
+ */
 export async function changeRule(cluster: Cluster, first: RuleIntent, dialogue: Dialogue = {}): Promise<Changed> {
   const done = new Set<string>();
   const undo: RuleIntent[] = [];
@@ -103,6 +106,7 @@ export async function askAboutRest(cluster: Cluster, outcome: RuleOutcome): Prom
   const { title, failures, left, retry, force } = outcome;
   if (retry === null) return null;
 
+  // `force` is the intent that goes on in spite of the failures, and `skip` the label of its button.
   const skip = force === null ? undefined : forceLabel(force);
 
   const question = {
@@ -147,15 +151,20 @@ async function attempt(cluster: Cluster, wanted: RuleIntent, dialogue: Dialogue)
 
   const { intent, plan } = planned;
 
+  // A forced attempt clears no alerts, so there is nothing to ask.
   const choice =
     intent.isForced === true || dialogue.ask === undefined ? nothingChosen : await dialogue.ask(plan, intent);
   if (choice === null) return null;
 
-  const isDestructive = intent.isRetry !== true && dialogue.isDestructive?.(plan) === true;
+  const isFirstAttempt = intent.isRetry !== true;
+  const isDestructive = isFirstAttempt && dialogue.isDestructive?.(plan) === true;
+
+  // `run` sends the plan. It is null if the user has not confirmed it.
   const run = await cluster.changes.confirm(plan, choice, { isDestructive, saves: dialogue.saves });
   if (run === null) return null;
-  if (intent.isRetry !== true && (await dialogue.prepare?.()) === false) return null;
+  if (isFirstAttempt && (await dialogue.prepare?.()) === false) return null;
 
+  // The host waits for the receivers if it ends alerts, or before it deletes the rule's handlers (`leaving`).
   const mayWait = choice.alerts === 'end' || plan.leaving.length > 0;
   const sayWaiting = () =>
     showNote({ title: 'Waiting until the alerts are delivered.', icon: Hourglass, durationMs: 5_000 });
@@ -188,7 +197,8 @@ async function planWithRetries(
 
     const unread = intent.members.filter((name) => failures.some(({ member }) => member === name));
     const others = intent.members.filter((name) => !unread.includes(name));
-    const skip = plan.ok && intent.kind === 'delete' && others.length > 0 ? 'Delete on the others' : undefined;
+    const canSkipUnread = plan.ok && intent.kind === 'delete' && others.length > 0;
+    const skip = canSkipUnread ? 'Delete on the others' : undefined;
     const left = [intent.isRetry === true ? 'Nothing more has been changed.' : 'The rule has not been changed.'];
 
     const question = { title: `Could not read ${intent.id}`, failures: failures.map(failureSentence), left, skip };
@@ -206,7 +216,11 @@ export async function chooseAboutAlerts(
   words: Omit<AlertsQuestion, 'alerts' | 'unknown'>,
 ): Promise<RuleChoice | null> {
   const answer = await askAboutAlerts(cluster.name, { ...words, alerts, unknown: unknown && failureSentence(unknown) });
-  return answer && { shown: alerts.filter(({ canClear }) => canClear).map(firingKey), alerts: answer };
+  if (answer === null) return null;
+
+  // The answer applies only to the alerts that the user has seen.
+  const shown = alerts.filter(({ canClear }) => canClear).map(firingKey);
+  return { shown, alerts: answer };
 }
 
 /** Whether the plan has found no open alert, and has been able to tell. */

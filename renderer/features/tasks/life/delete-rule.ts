@@ -36,6 +36,7 @@ export async function deleteRule(cluster: RuleCluster, row: TaskRow): Promise<vo
     actions: undoActions(cluster, changed),
   });
 
+  // A lab stops the data that it has simulated for the rule.
   if (changed.isEverywhere) await cluster.endPlaying(model);
 }
 
@@ -44,10 +45,13 @@ export function deletionDialogue(
   { id }: IntentOf<'delete'>,
   name = id,
 ): Dialogue {
+  // No alert is open, and none of the rule's handlers goes with it. A plain confirmation is then enough.
   const isOnlyTask = (plan: RulePlan): boolean => isQuiet(plan) && plan.leaving.length === 0;
 
   const ask: Dialogue['ask'] = async (plan, { isRetry }) => {
-    if (isRetry === true ? isQuiet(plan) : isOnlyTask(plan)) return nothingChosen;
+    // On a retry, the user has already agreed to delete the handlers.
+    const hasNothingToAsk = isRetry === true ? isQuiet(plan) : isOnlyTask(plan);
+    if (hasNothingToAsk) return nothingChosen;
 
     const withHandler = plan.leaving.length === 0 ? '' : ` and its handler ${handlerNames(plan.leaving)}`;
 

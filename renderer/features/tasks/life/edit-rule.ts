@@ -32,28 +32,35 @@ interface JudgedEdit {
 /** Prepares a save's part in the dialogue: what the host must look at, and the question about the alerts that it leaves behind. */
 export function judgeRuleEdit(cluster: RuleCluster, edit: RuleEdit): JudgedEdit {
   const { id, versions, oldHandler, newHandler } = edit;
+
+  // One judge for each task whose edit can leave an alert behind at all.
   const judges = versions.flatMap(({ before, after }) => judgeEdit(before, after) ?? []);
-  const judge = (alert: RuleAlert) =>
+
+  /** Undefined if the edited tasks can still end this alert. */
+  const whyLeftBehind = (alert: RuleAlert) =>
     judges.map((judgeVersion) => judgeVersion(alert)).find((reason) => reason !== null);
 
   const tasks = versions.map(({ before }) => before);
   const affected =
     judges.length === 0 ? undefined : { tasks: tasks.map((task) => task.id), topics: alertTopics(tasks) };
+
+  // The rule stays in its topic, and only its handler there changes.
   const isRedirected = versions.some(({ after }) => oldHandler && factsOf(after).topics.includes(oldHandler.topic));
 
   const ask: JudgedEdit['ask'] = async (plan) => {
+    // An alert whose receiver leaves the script can't be cleared, because the OK would not reach it.
     const stranded = plan.alerts
-      .filter((alert) => judge(alert) !== undefined)
-      .map((alert) => (judge(alert)?.losesReceiver === true ? { ...alert, canClear: false } : alert));
+      .filter((alert) => whyLeftBehind(alert) !== undefined)
+      .map((alert) => (whyLeftBehind(alert)?.losesReceiver === true ? { ...alert, canClear: false } : alert));
 
     // Our members hand their alerts to the new destination, and keep the old one for the OKs. An original can't.
     const isStuck = (alert: RuleAlert): boolean => isRedirected && !alert.canClear && alert.topic === oldHandler?.topic;
-    const stuck = plan.alerts.filter((alert) => isStuck(alert) && judge(alert) === undefined);
+    const stuck = plan.alerts.filter((alert) => isStuck(alert) && whyLeftBehind(alert) === undefined);
 
     const shown = { alerts: [...stranded, ...stuck], unknown: plan.unknown };
     if (isQuiet(shown)) return nothingChosen;
 
-    const reasons = stranded.flatMap((alert) => judge(alert) ?? []);
+    const reasons = stranded.flatMap((alert) => whyLeftBehind(alert) ?? []);
 
     return chooseAboutAlerts(cluster, shown, {
       title: `Save ${id}?`,
@@ -64,7 +71,11 @@ export function judgeRuleEdit(cluster: RuleCluster, edit: RuleEdit): JudgedEdit 
     });
   };
 
-  return { rule: { affected, oldHandler, newHandler }, ask, isLeftBehind: (alert) => judge(alert)?.isCertain === true };
+  return {
+    rule: { affected, oldHandler, newHandler },
+    ask,
+    isLeftBehind: (alert) => whyLeftBehind(alert)?.isCertain === true,
+  };
 }
 
 const redirectionText = 'The destination changes, and the old one still has open alerts.';

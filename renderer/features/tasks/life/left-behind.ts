@@ -41,46 +41,9 @@ function namingTags(id: string, tags: Readonly<Record<string, string>>): Record<
 }
 
 /**
- * Returns a test of whether the edit leaves an open alert behind. Null if it can't leave any, as with a new threshold,
- * or if the new script doesn't compile.
+ * What decides which alerts a task raises. The two keys are texts to compare between versions: `inputKey` for what
+ * it reads and how it groups that, and `alertsKey` for its alerts' topics and IDs.
  */
-export function judgeEdit(before: TaskVersion, after: TaskVersion): LeftBehindJudge | null {
-  const old = readSelection(before);
-  const next = readSelection(after);
-  if (next.outline.known === 'nothing') return null;
-
-  const oldConditions = new Set(old.nodes.flatMap(conditionsIn).map(conditionText));
-  const added = next.nodes.flatMap(conditionsIn).filter((condition) => !oldConditions.has(conditionText(condition)));
-  const lostKind = lostScriptReceiver(old.outline, next.outline);
-  const hasSameOutlets = old.outlets === next.outlets && lostKind === undefined;
-  if (added.length === 0 && old.data === next.data && hasSameOutlets) return null;
-
-  return (alert) => {
-    if (strandedBy(alert, [old], []) === undefined) return null;
-
-    if (strandedBy(alert, [old], [next]) !== undefined) {
-      const hasTopic = topicsIn(next.outline).includes(alert.topic) || taskOfTopic(alert.topic) !== undefined;
-      return {
-        isCertain: true,
-        why: hasTopic ? `the rule no longer raises ${alert.id}` : `the rule leaves the topic ${alert.topic}`,
-      };
-    }
-
-    if (lostKind !== undefined && taskOfTopic(alert.topic) !== undefined) {
-      const receiver = next.handlerKinds.includes(lostKind) ? `its old ${lostKind} address` : lostKind;
-      return { isCertain: true, why: `the script no longer sends to ${receiver}`, losesReceiver: true };
-    }
-
-    const tags = namingTags(alert.id, alert.tags ?? {});
-    const isReached = next.nodes.some((node) => node.kind === 'alert' && mayReach(node, tags));
-    if (!isReached) return { isCertain: true, why: `the rule no longer watches ${alertSubject(alert)}` };
-
-    const isStillWatched = old.data === next.data && added.every((condition) => testTags(condition, tags) === true);
-    return isStillWatched ? null : { isCertain: false, why: `the rule may no longer watch ${alertSubject(alert)}` };
-  };
-}
-
-/** `data` and `outlets` are texts to compare: what the task reads and how it groups it, and its alerts' topics and IDs. */
 function readSelection(task: TaskVersion) {
   const outline = outlineOfTask(task);
   const { defined } = defineWithStandIns(task.script, { vars: varsOf(task.vars) });
@@ -98,8 +61,57 @@ function readSelection(task: TaskVersion) {
     outline,
     nodes,
     handlerKinds: alertsIn(outline).flatMap(({ handlers }) => handlers.map(({ kind }) => kind)),
-    data: JSON.stringify([places, sources, queries, grouping]),
-    outlets: JSON.stringify(outlets),
+    inputKey: JSON.stringify([places, sources, queries, grouping]),
+    alertsKey: JSON.stringify(outlets),
+  };
+}
+
+/**
+ * Returns a test of whether the edit leaves an open alert behind. Null if it can't leave any, as with a new threshold,
+ * or if the new script doesn't compile.
+ */
+export function judgeEdit(before: TaskVersion, after: TaskVersion): LeftBehindJudge | null {
+  const old = readSelection(before);
+  const next = readSelection(after);
+  if (next.outline.known === 'nothing') return null;
+
+  const oldConditions = new Set(old.nodes.flatMap(conditionsIn).map(conditionText));
+  const added = next.nodes.flatMap(conditionsIn).filter((condition) => !oldConditions.has(conditionText(condition)));
+
+  // The kind of a handler in the script whose receiver the edit drops, if there is one.
+  const lostKind = lostScriptReceiver(old.outline, next.outline);
+
+  const readsSameData = old.inputKey === next.inputKey;
+  const raisesSameAlerts = old.alertsKey === next.alertsKey && lostKind === undefined;
+  if (added.length === 0 && readsSameData && raisesSameAlerts) return null;
+
+  return (alert) => {
+    // An alert is stranded if one of the first tasks makes such IDs, and none of the second ones does.
+    const wasRaisedByOld = strandedBy(alert, [old], []) !== undefined;
+    if (!wasRaisedByOld) return null;
+
+    const isUnknownToNext = strandedBy(alert, [old], [next]) !== undefined;
+    const isFromScriptHandler = taskOfTopic(alert.topic) !== undefined;
+
+    if (isUnknownToNext) {
+      const hasTopic = topicsIn(next.outline).includes(alert.topic) || isFromScriptHandler;
+      return {
+        isCertain: true,
+        why: hasTopic ? `the rule no longer raises ${alert.id}` : `the rule leaves the topic ${alert.topic}`,
+      };
+    }
+
+    if (lostKind !== undefined && isFromScriptHandler) {
+      const receiver = next.handlerKinds.includes(lostKind) ? `its old ${lostKind} address` : lostKind;
+      return { isCertain: true, why: `the script no longer sends to ${receiver}`, losesReceiver: true };
+    }
+
+    const tags = namingTags(alert.id, alert.tags ?? {});
+    const isReached = next.nodes.some((node) => node.kind === 'alert' && mayReach(node, tags));
+    if (!isReached) return { isCertain: true, why: `the rule no longer watches ${alertSubject(alert)}` };
+
+    const isStillWatched = readsSameData && added.every((condition) => testTags(condition, tags) === true);
+    return isStillWatched ? null : { isCertain: false, why: `the rule may no longer watch ${alertSubject(alert)}` };
   };
 }
 
@@ -116,6 +128,7 @@ function splitAtAnd(node: Node): readonly Node[] {
 const conditionText = (expression: Node): string =>
   formatExpression({ kind: 'lambda', position: expression.position, expression });
 
+/** Whether a point with these tags may get from a source to this node. */
 function mayReach(node: PipelineNode, tags: Record<string, string>): boolean {
   if (conditionsIn(node).some((condition) => testTags(condition, tags) === false)) return false;
   return node.parents.length === 0 || node.parents.some((parent) => mayReach(parent, tags));
@@ -123,12 +136,18 @@ function mayReach(node: PipelineNode, tags: Record<string, string>): boolean {
 
 const runtime = { nowMs: () => 0, wallNs: () => 0n, zone: utc, backEnd: 'closures' } as const;
 
-/** Undefined if the result depends on more than these tags. */
+/** Whether a point with these tags meets the condition. Undefined if that depends on more than the tags. */
 function testTags(condition: Node, tags: Record<string, string>): boolean | undefined {
-  const isDecided = new MatchOutcome(conditionText(condition)).conditions.every(
-    ({ references, calls }) =>
-      references.every((name) => Object.hasOwn(tags, name)) && calls.every((name) => name.startsWith('str')),
+  const isKnownTag = (name: string): boolean => Object.hasOwn(tags, name);
+
+  // Functions such as `strContains` depend only on their arguments. Others may depend on the time or on earlier points.
+  const isStringFunction = (name: string): boolean => name.startsWith('str');
+
+  const parts = new MatchOutcome(conditionText(condition)).conditions;
+  const isDecided = parts.every(
+    ({ references, calls }) => references.every(isKnownTag) && calls.every(isStringFunction),
   );
+
   const matcher = compileExpression(condition, runtime);
   if (!isDecided || !matcher.ok) return undefined;
 

@@ -52,7 +52,7 @@ export interface AlertsQuestion {
   readonly action: string;
   /** What each answer leads to. */
   readonly effects: Readonly<Record<'end' | 'keep', string>>;
-  /** Only a lab preselects it. */
+  /** The answer that a lab preselects. On a connection, the user must choose. */
   readonly usual: 'end' | 'keep';
 }
 
@@ -73,6 +73,8 @@ function AlertsDialog({
 
   const clearable = alerts.filter(({ canClear }) => canClear);
   const others = alerts.filter(({ canClear }) => !canClear);
+
+  // Null while the user has yet to choose.
   const result = clearable.length === 0 ? 'none' : choice;
   const them = clearable.length === 1 ? 'it' : 'them';
 
@@ -175,14 +177,17 @@ export function askToRetry(cluster: string, { title, failures, left, skip }: Ret
 interface FinishQuestion {
   readonly title: string;
   readonly left: readonly string[];
-  /** The commands that finish it. Null if the app can't, and `advice` then says why. */
-  readonly commands: readonly string[] | null;
+  /** False if the app can't finish it. `advice` then says why. */
+  readonly canFinish: boolean;
+  /** The commands that *Finish* is known to send. */
+  readonly commands: readonly string[];
   readonly advice: string;
 }
 
 /** Returns whether the user wants the change finished. */
-export function askToFinish(cluster: string, { title, left, commands, advice }: FinishQuestion): Promise<boolean> {
-  const canFinish = commands !== null;
+export function askToFinish(cluster: string, question: FinishQuestion): Promise<boolean> {
+  const { title, left, canFinish, commands, advice } = question;
+
   return ask(cluster, (answer) => (
     <Question
       label={title}
@@ -200,7 +205,7 @@ export function askToFinish(cluster: string, { title, left, commands, advice }: 
         </span>
       }
     >
-      <Sentences first={left} rest={[advice]} commands={commands ?? []} />
+      <Sentences first={left} rest={[advice]} commands={commands} />
     </Question>
   ));
 }

@@ -25,6 +25,7 @@ export async function renameRule(cluster: RuleCluster, row: TaskRow, newName: st
   if (!changed.isEverywhere) return;
 
   showNote({ title: `${id} is now ${newName}.`, text: changed.remark, icon: Check });
+  // A lab stops the data that it has simulated under the old name.
   await cluster.endPlaying(model, newName);
 }
 
@@ -33,6 +34,7 @@ export function renameDialogue(
   { id, newName }: IntentOf<'rename'>,
 ): Dialogue {
   const ask: Dialogue['ask'] = async (plan, { isRetry }) => {
+    // The handlers that match only the old name. A retry doesn't mention them again.
     const cutOff = isRetry === true ? [] : plan.cutOff;
     if (isQuiet(plan) && cutOff.length === 0) return nothingChosen;
 

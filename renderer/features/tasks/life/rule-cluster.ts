@@ -15,6 +15,7 @@ export interface RuleCluster {
   readonly name: string;
   readonly changes: RuleChanges;
   readonly sharing: TaskSharing;
+  /** Stops a lab's simulated data for a rule that is gone. */
   readonly endPlaying: EndPlaying;
 }
 
@@ -23,7 +24,7 @@ export function useRuleCluster(): RuleCluster {
   return { name, changes: useRuleChanges(), sharing: useTaskSharing(), endPlaying: useEndPlaying() };
 }
 
-/** The members to send a change to. A shared task needs only one, and takes on its version, so that must be the version on screen. */
+/** The members to send a change to. Without sharing, that is all of `members`. With it, one is enough. */
 export function findTargets(
   { sharing }: RuleCluster,
   row: Row<unknown>,
@@ -34,8 +35,13 @@ export function findTargets(
   const definition = { id, isTemplate };
   if (!sharing.isSavedOnce(definition)) return { id, members, isShared: false };
 
-  const usual = members.filter((name) => sharing.isShared(definition) || !row.differing.includes(name));
-  return { id, members: sharing.writersOf(definition, usual.length > 0 ? usual : members), isShared: true };
+  // A task that is not shared yet takes on the version of the member that gets the change. That should be the version
+  // on screen, so members with another one are passed over.
+  const isAlreadyShared = sharing.isShared(definition);
+  const suitable = members.filter((name) => isAlreadyShared || !row.differing.includes(name));
+  const candidates = suitable.length > 0 ? suitable : members;
+
+  return { id, members: sharing.writersOf(definition, candidates), isShared: true };
 }
 
 /** Where a change is in force that these members have taken. */

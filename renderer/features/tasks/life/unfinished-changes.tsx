@@ -44,6 +44,7 @@ async function offerUnfinished(cluster: Cluster, bridge: LabBridge): Promise<voi
   for (const { id, title, left, retry } of unfinished.value) {
     const offer = await describeFinish(cluster, retry);
     const finishes = await askToFinish(cluster.name, { title: `${title} was interrupted`, left, ...offer });
+    // Whatever the answer, the host forgets the change, so that it is offered only once.
     await bridge.request('rule.dismiss', { id });
     if (!finishes || retry === null) continue;
 
@@ -52,21 +53,29 @@ async function offerUnfinished(cluster: Cluster, bridge: LabBridge): Promise<voi
   }
 }
 
-/** Plans the rest of the change, to list all that *Finish* would send. */
+/** Plans the rest of the change, to list all that *Finish* would send. `retry` is null if the app can't repeat it. */
 async function describeFinish({ changes }: Cluster, retry: UnfinishedChange['retry']) {
   const byHand = 'Open the rule to check it, and repeat the change if needed.';
-  if (retry === null) return { commands: null, advice: byHand };
+  if (retry === null) return { canFinish: false, commands: [], advice: byHand };
 
   const plan = await changes.plan(retry);
   if (!plan.ok && plan.error.isOutdated === true)
-    return { commands: null, advice: `${failureSentence(plan.error)} ${byHand}` };
+    return { canFinish: false, commands: [], advice: `${failureSentence(plan.error)} ${byHand}` };
 
   const [unread] = plan.ok ? plan.value.unread : [plan.error];
   const commands = plan.ok ? [...new Set(plan.value.commands.map(({ line }) => line))] : [];
   if (unread !== undefined)
-    return { commands, advice: `Finish may have to send more, because a read has failed. ${failureSentence(unread)}` };
+    return {
+      canFinish: true,
+      commands,
+      advice: `Finish may have to send more, because a read has failed. ${failureSentence(unread)}`,
+    };
 
-  return { commands, advice: commands.length === 0 ? 'Nothing is left to send.' : 'Finish sends these commands:' };
+  return {
+    canFinish: true,
+    commands,
+    advice: commands.length === 0 ? 'Nothing is left to send.' : 'Finish sends these commands:',
+  };
 }
 
 function dialogueFor(cluster: Cluster, intent: NonNullable<UnfinishedChange['retry']>): Dialogue {

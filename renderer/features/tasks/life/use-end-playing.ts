@@ -31,23 +31,27 @@ export function useEndPlaying(): EndPlaying {
     if (connection !== null) return;
 
     const isWritten = (name: string | null): name is string => series.some((written) => written.name === name);
+
+    // The lab may be simulating three things for a rule. First, the series of *Make it fire*.
     const raising = incidentSeriesName(task.id);
     const incident = incidents.open.find(({ name }) => name === raising);
 
-    // Normal values for a while give the OK to the other rules that have fired on the same points.
+    // A timed end writes normal values, which give the OK to other rules that have fired on the same points.
     if (incident?.end?.seconds !== undefined) await incidents.end(incident);
     else if (isWritten(raising)) await actions.writeSeries(raising, null);
 
     const answering = members.filter(({ process }) => process === 'running').map(({ name }) => name);
 
-    // A member that shares the task might not have heard of the change yet.
+    // The task itself is left out, because a member that shares it might not have heard of the change yet.
     const remaining = (await readTasks(api, answering)).filter(({ id }) => id !== task.id);
     const others = remaining.filter(({ id }) => id !== newName);
 
+    // Second, the series of the form's *Simulate data*, unless another rule has the same one.
     const formSeries = formSeriesName(task);
     if (isWritten(formSeries) && !others.some((other) => formSeriesName(other) === formSeries))
       await actions.writeSeries(formSeries, null);
 
+    // Third, a ready-made rule's incident on the sample hosts, unless another task was made from that rule too.
     for (const rule of incidentRule.options) {
       const isOfRule = (candidate: ListedTask): boolean => isMadeFrom(rule, shippedScript(rule), candidate);
       const hosts = data.hosts.filter((host) => host.incident === rule);

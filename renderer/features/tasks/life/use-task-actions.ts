@@ -73,6 +73,8 @@ export function disablingDialogue(cluster: Pick<RuleCluster, 'name' | 'changes'>
       usual: 'keep',
     });
   };
+
+  // With open alerts, the question above is the confirmation. Without any, a plain one is needed.
   return { ask, isDestructive: isQuiet };
 }
 
@@ -86,7 +88,8 @@ async function reload(cluster: RuleCluster, row: TaskRow): Promise<void> {
 }
 
 async function removeTemplate(cluster: RuleCluster, row: TemplateRow): Promise<void> {
-  const targets = findTargets(cluster, row, row.holders, true);
+  const isTemplate = true;
+  const targets = findTargets(cluster, row, row.holders, isTemplate);
   const changed = await changeRule(cluster, { ...targets, kind: 'delete-template' }, { isDestructive: () => true });
   if (changed.members.length === 0) return;
 

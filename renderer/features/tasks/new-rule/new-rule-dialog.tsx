@@ -127,8 +127,11 @@ function moveAmongRows(event: KeyboardEvent<HTMLElement>): void {
 
   if (key === 'Enter' && target instanceof HTMLInputElement && target.value.trim() !== '') {
     event.preventDefault();
+
+    // The first stop is the search field. A fallback row is shown whatever the search finds.
     const rows = stops.slice(1);
-    (rows.find((row) => row.dataset['fallback'] === undefined) ?? rows[0])?.click();
+    const firstMatch = rows.find((row) => row.dataset['fallback'] === undefined);
+    (firstMatch ?? rows[0])?.click();
   }
 
   if (key === 'ArrowDown' || key === 'ArrowUp') {
@@ -168,6 +171,7 @@ function DataRows({
     />
   ));
 
+  // A fold for a single row would save no room.
   const shown = rows.length <= foldAfter + 1 ? rows.length : foldAfter;
 
   return (

@@ -47,14 +47,15 @@ export function dataStarts(
   });
 
   const rank = ({ measurement, rules }: DataStart): number =>
-    (sampleNames.has(measurement.name) ? 2 : 0) + Math.sign(rules);
+    (sampleNames.has(measurement.name) ? 2 : 0) + (rules > 0 ? 1 : 0);
+
   // The order must not follow the number of points, or rows would move under the pointer.
   return starts.sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name));
 }
 
 const shippedRules = ruleId.options.map((id) => ({ id, ...ruleFacts(shippedScript(id)) }));
 
-/** `known` is null if the data could not be read. No rule is then said to lack any. */
+/** `measurements` is null if the data could not be read. No rule is then said to lack any. */
 export function shippedStarts(
   measurements: readonly KnownMeasurement[] | null,
   tasks: readonly ListedTask[],

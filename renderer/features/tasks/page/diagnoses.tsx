@@ -24,6 +24,7 @@ export function Diagnoses({ row }: { readonly row: HealthRow }): ReactElement | 
     model: { script, vars },
   } = row;
 
+  // `worstNode` is the node with the most errors, or null.
   const failingLines = useMemo(
     () => (worstNode === null ? [] : new ScriptNodes(script, varsOf(vars)).linesOf(worstNode)),
     [script, vars, worstNode],
@@ -32,6 +33,9 @@ export function Diagnoses({ row }: { readonly row: HealthRow }): ReactElement | 
 
   const scriptLines = script.split('\n');
   const has = (wanted: Diagnosis['kind']): boolean => diagnoses.some(({ kind }) => kind === wanted);
+
+  // The task has lost its receiver or its data, which the user can declare to be intended.
+  const mayBeIntended = has('cut') || has('silent');
 
   return (
     <div className="flex shrink-0 flex-wrap items-center gap-x-2 border-b border-line-1 py-1 pr-4 pl-5">
@@ -54,7 +58,7 @@ export function Diagnoses({ row }: { readonly row: HealthRow }): ReactElement | 
         )}
       </ul>
       <AddHandler diagnoses={diagnoses} />
-      {(has('cut') || has('silent')) && <IntendedButton tasks={[id]} />}
+      {mayBeIntended && <IntendedButton tasks={[id]} />}
       {has('differs') && <Button onClick={() => goTo('differences')}>Show the differences</Button>}
       {(worstNode !== null || has('stopped')) && (
         <Button icon={ScrollText} onClick={() => openLog(row.stoppedOn[0] ?? holders[0] ?? null)}>

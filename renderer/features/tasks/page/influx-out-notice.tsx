@@ -10,18 +10,26 @@ interface InfluxOutNoticeProps extends Pick<ListedTask, 'script' | 'vars'> {
   readonly onChange: (script: string) => void;
 }
 
-/** Every rule from Chronograf also writes its alerts to InfluxDB, and a lab stands in for that only with our own members. */
+/**
+ * Every rule from Chronograf writes its alerts to InfluxDB. Our own members (`isBundled`) get a stand-in for that
+ * from the lab, but other builds need a real InfluxDB.
+ */
 export function InfluxOutNotice({ script, vars, onChange }: InfluxOutNoticeProps): ReactElement | null {
   const lacksInflux = useHost(
     ({ connection, data, lab }) => connection === null && !lab.plan.isBundled && data.url === null,
   );
-  const without = useMemo(() => (lacksInflux ? withoutInfluxOut({ script, vars }) : null), [lacksInflux, script, vars]);
-  if (without === null) return null;
+
+  // The script without its `influxDBOut` nodes. Null if it has none.
+  const mendedScript = useMemo(
+    () => (lacksInflux ? withoutInfluxOut({ script, vars }) : null),
+    [lacksInflux, script, vars],
+  );
+  if (mendedScript === null) return null;
 
   return (
     <StartInflux
       why="This script writes to InfluxDB, and the lab has none."
-      alternative={<Button onClick={() => onChange(without)}>Remove influxDBOut</Button>}
+      alternative={<Button onClick={() => onChange(mendedScript)}>Remove influxDBOut</Button>}
     />
   );
 }

@@ -41,14 +41,18 @@ export function useSimulation(task: string, script: string): Simulation {
   const [tried, setTried] = useState<Simulation['tried']>(null);
   const open = incidents.open.find((incident) => incident.task === task);
 
+  // The ready-made rule that the task was made from, if any. Its incident has the same name.
   const rule = useMemo(
     () => incidentRule.options.find((id) => isMadeFrom(id, shippedScript(id), { id: task, script })),
     [task, script],
   );
+
+  // The sample host for that incident: the one that has it already, or else a calm one, preferably the usual web-03.
   const calm = hosts.filter(({ incident }) => incident === null);
   const affected = hosts.find(({ incident }) => incident === rule);
   const host = (affected ?? calm.find((candidate) => candidate.host === 'web-03') ?? calm[0] ?? hosts[0])?.host;
 
+  // Without a ready-made incident, the lab makes up a series. One that is `open` already must be ended as such.
   if (rule === undefined || host === undefined || open !== undefined) {
     const fire = async () => setTried({ at: wallNow(), refusal: await incidents.raiseTask(task) });
     return { task, tried, fire, incident: null, end: open === undefined ? null : () => incidents.end(open) };

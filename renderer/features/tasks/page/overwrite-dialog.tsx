@@ -23,7 +23,7 @@ export async function fetchOtherScripts(
   const request = isTemplate === true ? getTemplate(id, ['script']) : getTask(id, ['script']);
   const read = await Promise.all(members.map(async (member) => ({ member, answer: await api.read(member, request) })));
 
-  // A member that can't be read can't be changed either, and defining reports that.
+  // A member that can't be read is left out. It can't be changed either, and the save reports that.
   const others = read.flatMap(({ member, answer }) =>
     answer.ok && !seenScripts.includes(answer.value.script) ? [{ member, ...answer.value }] : [],
   );

@@ -44,6 +44,8 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
   const vars = useStable(content.vars ?? {});
   const settled = useDeferredValue(content.script);
   const script = useMemo(() => new ScriptNodes(settled, varsOf(vars)), [settled, vars]);
+
+  // `pane.seen.sight` is the result of replaying the draft on data.
   const pane = useViewPane({ ...viewSubject(draft), row: task, isRedirected: destination.changesHandler });
 
   return (
@@ -91,7 +93,10 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
   );
 }
 
-/** What the view replays. Until a new rule has a threshold, it runs with a stand-in, so that the chart can show the data. */
+/**
+ * What the view replays, which is nothing for an empty script. Until a new rule has a threshold, it runs with a
+ * stand-in, so that the chart can show the data.
+ */
 function viewSubject({ content, rule, variables }: TaskDraft): Pick<ViewSubject, 'draft' | 'unfinished'> {
   const draft = versionOf(content);
   if (content.isTemplate === true) return { draft: { ...draft, script: '' } };
@@ -110,6 +115,8 @@ function viewSubject({ content, rule, variables }: TaskDraft): Pick<ViewSubject,
 /** What one key press changes a threshold by. */
 function thresholdStep(view: RuleView | undefined): number {
   const highest = Math.max(0, ...(view?.groups ?? []).slice(0, 100).map(({ extreme }) => Math.abs(extreme ?? 0)));
+
+  // The largest power of ten that is at most a twentieth of the highest value.
   return highest > 0 ? 10 ** Math.floor(Math.log10(highest / 20)) : 1;
 }
 
@@ -142,7 +149,10 @@ function ScriptPane({ draft, name, pane, counters, script: nodes, isHidden, onEd
   const { script, isTemplate = false } = draft.content;
   const vars = useStable(draft.content.vars ?? {});
   const settled = useDeferredValue(script);
-  const saved = draft.start === null ? draft.text.base : settled;
+
+  // A new task has no saved script, so none of its lines counts as edited.
+  const isNew = draft.start !== null;
+  const saved = isNew ? settled : draft.text.base;
   const edited = useMemo(() => editedLines(saved, settled), [saved, settled]);
   const { notes, marked } = useLineMarks(pane, counters, nodes, edited);
 

@@ -34,12 +34,14 @@ interface PageHeaderProps {
 export function PageHeader({ draft, tab, onTab, whyNoForm, actions, children }: PageHeaderProps): ReactElement {
   const { content, start, form, text } = draft;
   const newTitle = content.isTemplate === true ? 'New template' : 'New rule';
-  const isShared = useTaskSharing().isShared(content) && start === null;
-  const title = keyText('Ctrl E');
+  const isNew = start !== null;
+  const isShared = useTaskSharing().isShared(content) && !isNew;
+  const keyHint = keyText('Ctrl E');
 
   const back = (): void => {
     openTaskList();
-    if (start !== 'rule' || form.isSaved) return;
+    const isUnsavedRule = start === 'rule' && !form.isSaved;
+    if (!isUnsavedRule) return;
 
     showNote({
       title: `${content.id} is not saved.`,
@@ -50,7 +52,7 @@ export function PageHeader({ draft, tab, onTab, whyNoForm, actions, children }: 
 
   return (
     <ScreenHeader
-      title={start === null ? ruleNameOf(content.id, text.base) : newTitle}
+      title={isNew ? newTitle : ruleNameOf(content.id, text.base)}
       isTitleHidden
       lead={
         <Button
@@ -72,8 +74,8 @@ export function PageHeader({ draft, tab, onTab, whyNoForm, actions, children }: 
             value={tab}
             onChange={onTab}
             segments={[
-              { value: 'form', label: 'Form', title, whyOff: whyNoForm },
-              { value: 'script', label: 'Script', title },
+              { value: 'form', label: 'Form', title: keyHint, whyOff: whyNoForm },
+              { value: 'script', label: 'Script', title: keyHint },
             ]}
           />
         </>
@@ -138,9 +140,11 @@ interface StartLineProps {
 /** The line below a new task's header. It is as high as the status line, which takes its place after the first save. */
 export function StartLine({ draft, destination, onShowForm }: StartLineProps): ReactElement {
   const summary = draft.start === 'shipped' ? ruleFacts(draft.content.script).summary : '';
-  // Send to may be on the other tab, or at the end of a long form.
+
+  // The line repeats the destination, because *Send to* may be on the other tab, or at the end of a long form.
   const isInbox = destination.chosen.kind === 'inbox';
-  const isUnheard = destination.topic !== '' && destination.chosen.kind === '' && destination.others?.length === 0;
+  const hasOwnHandler = destination.chosen.kind !== '';
+  const isUnheard = destination.topic !== '' && !hasOwnHandler && destination.others?.length === 0;
 
   return (
     <div className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-2.5 gap-y-1 border-b border-line-1 py-1 pr-4 pl-5 text-xs text-ink-2">

@@ -36,7 +36,8 @@ export interface PageState {
 
 export function pageState(facts: PageFacts): PageState {
   const { draft, destination } = facts;
-  // Without variables, a script's form has only its destination.
+
+  // A script that fits no form still gets the tab Form if it has a destination to choose there.
   const formProblem = destination.isOffered ? null : whyNoForm(draft);
   const badName = newNameProblem(facts);
   const inputProblem = badName ?? contentProblem(draft) ?? destination.problem;
@@ -51,6 +52,9 @@ export function pageState(facts: PageFacts): PageState {
   };
 }
 
+/**
+ * The tab to show until the user chooses one. `start` says how a new task has begun, and `formKind` which form fits.
+ */
 function firstTab({ formKind, start }: PageFacts['draft']): PageTab {
   const isWrittenAsScript = start === 'script' && formKind === 'vars';
   return formKind === null || isWrittenAsScript ? 'script' : 'form';
@@ -58,7 +62,10 @@ function firstTab({ formKind, start }: PageFacts['draft']): PageTab {
 
 /** A name can be chosen only until a member has the task. */
 function newNameProblem({ draft: { start, form, content }, tasks, templates }: PageFacts): string | null {
-  if (start === null || form.changes !== null) return null;
+  const isNew = start !== null;
+  const isOnSomeMember = form.changes !== null;
+  if (!isNew || isOnSomeMember) return null;
+
   return content.isTemplate === true ? nameProblem(content.id, templates, 'template') : nameProblem(content.id, tasks);
 }
 

@@ -59,6 +59,7 @@ export async function saveOnMembers(
 
   // Somebody may save again while the user is asked, so each answer is followed by another look.
   for (;;) {
+    // A new task has no `base`, so nobody can have changed it, unless an attempt has said so.
     const mayConflict = base !== undefined || remark !== undefined;
     const others: OtherScripts = mayConflict ? await fetchOtherScripts(api, content, members, seenScripts) : new Map();
 
@@ -122,6 +123,7 @@ class TaskSave {
     return [...this.#outcomes.values()].filter(({ result }) => result !== 'done');
   }
 
+  /** Notes each member's answer. The first time that none has failed, it announces the save. */
   #record({ members }: RuleOutcome, remark: string | undefined): void {
     for (const outcome of members) this.#outcomes.set(outcome.member, outcome);
     if (members.some(({ result }) => result === 'done')) this.#order.onDefined();
@@ -137,6 +139,8 @@ class TaskSave {
     const { content } = this.#order;
     const failures = this.#failures();
     const [first] = failures;
+
+    // If no member has failed on the task itself, the usual question about what is left will do.
     if (outcome.retry === null || outcome.members.length === 0 || first === undefined)
       return askAboutRest(this.#cluster, outcome);
 

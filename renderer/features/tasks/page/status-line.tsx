@@ -38,6 +38,8 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
   const isQuiet = useIsQuiet();
   const alerts = row.firing ?? [];
   const [worst] = worstFirst(alerts);
+  const isDisabled = row.enabledOn.length === 0;
+  const hasNoOpenAlert = row.firing?.length === 0 && isQuiet;
 
   return (
     <div
@@ -45,7 +47,7 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
       aria-label="Status"
       className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-3 gap-y-1 border-b border-line-1 py-1 pr-4 pl-3"
     >
-      {(worst === undefined || row.enabledOn.length === 0) && <TaskState row={row} isQuiet={isQuiet} />}
+      {(worst === undefined || isDisabled) && <TaskState row={row} isQuiet={isQuiet} />}
       {worst !== undefined && (
         <StatusLink
           glyph={<SeverityGlyph of={worst.level} size={14} />}
@@ -56,7 +58,7 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
         </StatusLink>
       )}
       <ReceiversLink row={row} sending={sending} />
-      {row.firing?.length === 0 && isQuiet && <FormerDestination id={row.id} handlers={sending.former} />}
+      {hasNoOpenAlert && <FormerDestination id={row.id} handlers={sending.former} />}
       <EditWarning row={row} content={content} destination={destination} />
     </div>
   );
@@ -85,6 +87,7 @@ function ReceiversLink({ row, sending }: { readonly row: HealthRow; readonly sen
   if (topic === undefined) return null;
 
   const isFailing = row.firing?.[0]?.delivery === 'failing';
+  // A script's own topic has no page, so the rule is searched for instead.
   const open = (): void => (taskOfTopic(topic) === undefined ? openTopic(topic) : openSearch(row.facts.name, 'topics'));
 
   return (
@@ -142,6 +145,7 @@ function useDeliveryText({ id, firing }: HealthRow): string | null {
       minute: (time) => hourMinute(Date.parse(time)),
       age: (time) => coarseAge(wallNow() - Date.parse(time)),
     });
+    // The text goes on after a comma. A failure may begin with a name, which keeps its capital.
     return undelivered.failure === undefined ? text.charAt(0).toLowerCase() + text.slice(1) : text;
   }
 

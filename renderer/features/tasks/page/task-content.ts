@@ -52,12 +52,9 @@ export function enteredNewTask(form: NewTask, templates: readonly ListedTemplate
         : enteredScript({ ...blank, script: form.own }, form);
     case 'template': {
       const template = templates.find(({ id }) => id === form.template);
-      return enteredFromTemplate(
-        { ...blank, dbrps: form.dbrps ?? blank.dbrps },
-        template,
-        form.values,
-        form.changes !== null,
-      );
+      const isOnSomeMember = form.changes !== null;
+
+      return enteredFromTemplate({ ...blank, dbrps: form.dbrps ?? blank.dbrps }, template, form.values, isOnSomeMember);
     }
     case 'shipped': {
       const shipped = shippedScript(form.shipped);
@@ -82,17 +79,19 @@ export function enteredSavedTask(task: TaskContent, form: NewTask, templates: re
   if (template === undefined || task.script === '') return { ...withoutForm, content: task };
 
   // The first edit sets `form.template`, and copies all values into the form.
-  if (form.template !== '') return enteredFromTemplate(task, template, form.values, true);
+  const isExisting = true;
+  const isEdited = form.template !== '';
+  if (isEdited) return enteredFromTemplate(task, template, form.values, isExisting);
 
   const values = Object.entries(task.vars ?? {}).map(([name, variable]) => [name, textOf(variable)] as const);
-  const entered = enteredFromTemplate(task, template, Object.fromEntries(values), true);
+  const entered = enteredFromTemplate(task, template, Object.fromEntries(values), isExisting);
   return { ...entered, content: { ...entered.content, vars: task.vars } };
 }
 
 function enteredScript(task: TaskContent, form: NewTask): EnteredTask {
   const content = { ...task, dbrps: hasOwnDbrps(task.script) ? [] : followedDbrps(task, task.dbrps) };
 
-  // The form may hold a text that no script can.
+  // The form's own rule is kept while it matches the script, because it may hold a text that no script can.
   const rule = scriptOf(form.rule) === task.script ? form.rule : ruleOf(task.script, form.rule);
   if (rule !== null && !hasVars(task.vars)) return { ...withoutForm, content, rule, formKind: 'rule' };
 
@@ -154,8 +153,8 @@ export function nameProblem(name: string, taken: readonly { readonly id: string 
 
 /** A name for the task, such as `cpu_usage_idle_low`. It is used until the user types another one. */
 function suggestedName({ kind, measurement, field, limits }: Rule): string {
-  const is = limits.warn.value === null ? limits.crit.is : limits.warn.is;
-  const end = { threshold: is.startsWith('>') ? 'high' : 'low', relative: 'changed', deadman: 'silent' }[kind];
+  const comparison = limits.warn.value === null ? limits.crit.is : limits.warn.is;
+  const end = { threshold: comparison.startsWith('>') ? 'high' : 'low', relative: 'changed', deadman: 'silent' }[kind];
   const words = [measurement || 'new', ...(kind === 'deadman' ? [] : [field]), end];
   return words
     .filter((word) => word !== '')

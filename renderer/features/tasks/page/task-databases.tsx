@@ -19,6 +19,8 @@ interface DatabasesDialogProps {
 export function DatabasesDialog({ row: { id, model }, onChange, onClose }: DatabasesDialogProps): ReactElement {
   const [places, setPlaces] = useState<readonly Dbrp[]>(model.dbrps);
   const isComplete = places.length > 0 && places.every(({ db, rp }) => db !== '' && rp !== '');
+
+  // The databases that the script names, and that the list lacks.
   const lacking = followedDbrps(model, places).filter((place) => !places.includes(place));
 
   return (

@@ -97,9 +97,9 @@ export function TaskMenu({ task, template, content, saving, format, isEdited, ca
     ],
   ];
 
-  const offered = groups.map((group) =>
-    group.flatMap((item) => (item && (canChange || item.needs === undefined) ? item : [])),
-  );
+  // A read-only connection gets only the items that need no permission.
+  const isAllowed = ({ needs }: MenuItem): boolean => canChange || needs === undefined;
+  const offered = groups.map((group) => group.flatMap((item) => item || []).filter(isAllowed));
 
   const saveDatabases = (dbrps: readonly Dbrp[]): Promise<void> => {
     setDatabasesOpen(false);

@@ -50,7 +50,7 @@ export function NewName({
   readonly problem: string | null;
 }): ReactElement {
   const input = useRef<HTMLInputElement>(null);
-  const isFixed = draft.form.changes !== null;
+  const isOnSomeMember = draft.form.changes !== null;
 
   const selectName = (): void => {
     input.current?.focus();
@@ -65,7 +65,7 @@ export function NewName({
         aria-invalid={problem !== null || undefined}
         aria-describedby={problem === null ? undefined : 'name-problem'}
         value={draft.content.id}
-        readOnly={isFixed}
+        readOnly={isOnSomeMember}
         spellCheck={false}
         autoComplete="off"
         onChange={(event) => draft.change({ name: event.target.value })}
@@ -75,7 +75,7 @@ export function NewName({
           'focus:shadow-[inset_0_0_0_1px_var(--kl-focus)] aria-invalid:shadow-[inset_0_0_0_1px_var(--kl-dead)]',
         )}
       />
-      {!isFixed && <RenameButton onClick={selectName} />}
+      {!isOnSomeMember && <RenameButton onClick={selectName} />}
       {problem !== null && (
         <span id="name-problem" className="line-clamp-3 text-xs text-dead">
           {problem}
@@ -96,8 +96,8 @@ interface SavedNameProps {
 export function SavedName({ id, task, rows, isEdited }: SavedNameProps): ReactElement {
   const [isOpen, setOpen] = useState(false);
   const canChange = useCanChange();
-  const [unread] = useUnreadCatalogs();
-  const whyOff = unread === undefined ? null : `The tasks of ${unread} are still being read.`;
+  const [unreadMember] = useUnreadCatalogs();
+  const whyOff = unreadMember === undefined ? null : `The tasks of ${unreadMember} are still being read.`;
 
   return (
     <>
@@ -115,7 +115,7 @@ export function SavedName({ id, task, rows, isEdited }: SavedNameProps): ReactEl
   );
 }
 
-/** Says where a task is renamed that something else defines. Null for any other task. */
+/** If something else defines the task, such as a file, says where to rename it instead. Null for any other task. */
 function renamedElsewhere({ id, model, source }: HealthRow, project: ProjectState | null | undefined): string | null {
   const file = taskFile(project, id);
   if (file !== undefined) return `It comes from ${file.path} in this lab’s folder. Rename that file.`;

@@ -50,10 +50,13 @@ export function TaskPage(props: TaskPageProps): ReactElement {
 
   const { content, setScript } = draft;
   const isNew = draft.start !== null;
+
+  // An original names a task's template only in the details that come with its counters.
   const isTaskRead = counters.templateId !== undefined;
   const page = pageState({ draft, destination, saving, wantedTab, tasks: rows, templates, unreadMember, isTaskRead });
   const { tab, isEdited, whyNoSave } = page;
 
+  // Both are null if the script can't be edited.
   const format = setScript && (() => setScript(formatScript(content.script)));
 
   usePageKeys({
@@ -143,7 +146,10 @@ function useHandOver(
   });
 }
 
-/** Keys with Ctrl, wherever the focus is outside a dialog or a terminal. A capital letter needs Shift. */
+/**
+ * Keys with Ctrl, wherever the focus is outside a dialog or a terminal. A capital letter needs Shift. A null action
+ * does nothing, but still keeps the key from the browser.
+ */
 function usePageKeys(actions: Readonly<Record<string, (() => void) | null>>): void {
   useEffect(() => {
     const onKey = (event: globalThis.KeyboardEvent): void => {

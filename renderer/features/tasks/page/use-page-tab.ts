@@ -15,7 +15,8 @@ export function usePageTab(): readonly [PageTab | null, (tab: PageTab | null) =>
   const [tab, setTab] = useState(keptTab.getState());
 
   const choose = (next: PageTab | null): void => {
-    if (session.getState().task !== null) keptTab.setState(next, true);
+    const isSavedTask = session.getState().task !== null;
+    if (isSavedTask) keptTab.setState(next, true);
     setTab(next);
   };
 

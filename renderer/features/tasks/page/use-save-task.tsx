@@ -62,7 +62,8 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
       return service.ok;
     };
 
-    const base = draft.start === null ? draft.text.base : undefined;
+    const isNew = draft.start !== null;
+    const base = isNew ? undefined : draft.text.base;
     const status = draft.saved?.status ?? 'enabled';
 
     return {
@@ -109,8 +110,12 @@ function useSaveMembers({ start, holders, form }: TaskDraft, isShared: boolean):
   const members = useMemberNames();
   const answering = useAnswering();
 
-  if (start === null) return holders;
-  return (start === 'rule' ? members : answering).filter((name) => isShared || !form.leftOut.includes(name));
+  const isNew = start !== null;
+  if (!isNew) return holders;
+
+  // Only the rule's form lets the user leave members out, so only it includes those that don't respond.
+  const candidates = start === 'rule' ? members : answering;
+  return candidates.filter((name) => isShared || !form.leftOut.includes(name));
 }
 
 /** Records in the draft how far a save has got. What the user enters while the members are answering stays a draft. */
@@ -120,12 +125,15 @@ function useSavedMarks({ start, form, content, text, change, discardForm }: Task
     latest.current = form;
   });
 
+  const isNew = start !== null;
+
   return {
-    onDefined: () =>
-      start === null ? text.onSaved(content.script) : change({ name: content.id, changes: content.id }),
+    // Once one member has a new task, its name is fixed, and further attempts change that task.
+    onDefined: () => (isNew ? change({ name: content.id, changes: content.id }) : text.onSaved(content.script)),
     onFinished: () => {
-      if (start !== null) change({ isSaved: true });
-      else if (latest.current === form) discardForm();
+      const isFormUnchanged = latest.current === form;
+      if (isNew) change({ isSaved: true });
+      else if (isFormUnchanged) discardForm();
     },
   };
 }
@@ -156,8 +164,9 @@ async function saveService(
   if (handler === null) return ok(undefined);
 
   if (changesService) {
+    const replacesSettings = service.need?.isOn === true;
     const isAgreed =
-      service.need?.isOn !== true ||
+      !replacesSettings ||
       (await ask<boolean>(cluster, (answer) => (
         <ReplaceAddressDialog handler={handler} task={task} onClose={answer} />
       )));

@@ -70,6 +70,9 @@ export function useTaskDraft(
   }, [form, saved, script, template, templateId, templates]);
 
   const hasOwnScript = templateId === '' && entered.formKind !== 'shipped' && entered.formKind !== 'template';
+
+  // The first edit of a template's values sets `form.template`.
+  const hasEditedValues = form.template !== '';
   const change = (part: Partial<NewTask>): void => changeTaskForm(place, part);
 
   const { setScript, setRule, setVariable } = draftEditors({
@@ -90,7 +93,7 @@ export function useTaskDraft(
     change,
     start: row === undefined ? form.from : null,
     holders: row?.holders ?? [],
-    isEdited: row === undefined || script !== row.model.script || form.template !== '',
+    isEdited: row === undefined || script !== row.model.script || hasEditedValues,
     setScript: canChange && hasOwnScript ? setScript : null,
     setRule,
     setVariable,
@@ -107,6 +110,8 @@ interface EditedDraft extends Pick<TaskDraft, 'form' | 'text' | 'change'> {
 /** The three ways to edit a draft. A new task keeps its script in `form`, and a saved one in `text`. */
 function draftEditors({ entered, form, text, savedScript, change }: EditedDraft) {
   const isNew = savedScript === undefined;
+
+  // A script that is written from scratch is stored in `own`, and one that comes from the rule's form in `script`.
   const changeNewScript = (script: string, rule: Rule): void =>
     change(form.from === 'script' ? { own: script, rule } : { script, rule });
 

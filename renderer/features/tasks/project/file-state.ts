@@ -42,11 +42,11 @@ interface Surroundings {
 export const resultOf = (path: string, tests: readonly TestResult[]): TestResult | undefined =>
   tests.find(({ name }) => name.replaceAll('\\', '/') === path.replace(/\.test\.ya?ml$/i, ''));
 
+/** The project's files and those that exist only as drafts. A draft's `base` is the text that it began with. */
 export function shownFiles(project: ProjectState, around: Surroundings): readonly ShownFile[] {
   const prefix = fileDraftName(project, '');
-  const drafted = [...around.drafts.keys()].flatMap((name) =>
-    name.startsWith(prefix) ? [name.slice(prefix.length)] : [],
-  );
+  const draftNames = [...around.drafts.keys()].filter((name) => name.startsWith(prefix));
+  const drafted = draftNames.map((name) => name.slice(prefix.length));
   const unsaved = drafted.filter((path) => !project.files.some((file) => file.path === path)).map(unsavedFile);
 
   return [...project.files, ...unsaved].map((file) => {
@@ -89,14 +89,18 @@ function fileState(
   if (draft !== undefined && draft.base !== file.text)
     return { kind: 'conflict', text: 'changed on disk', icon: GitCompare, ink: 'text-suspect' };
   if (draft !== undefined) return { kind: 'unsaved', text: 'unsaved', icon: CircleDot, ink: 'text-focus' };
-  if (file.error !== null || (file.refusal !== null && file.definedOn.length === 0))
+
+  const isRefusedByAll = file.refusal !== null && file.definedOn.length === 0;
+  if (file.error !== null || isRefusedByAll)
     return { kind: 'error', text: 'has an error', icon: CircleX, ink: 'text-dead' };
   if (file.kind === 'settings' || file.kind === 'silence') return fine(file.kind, Minus);
   if (file.kind === 'test') return testState(resultOf(file.path, tests));
 
-  if (file.definedOn.length < members && (isBusy || !isFollowed))
-    return isBusy ? fine('sending', LoaderCircle) : fine('not sent', Minus);
-  if (file.definedOn.length < members) return partial(`on ${file.definedOn.length} of ${counted(members, 'member')}`);
+  if (file.definedOn.length < members) {
+    if (isBusy) return fine('sending', LoaderCircle);
+    if (!isFollowed) return fine('not sent', Minus);
+    return partial(`on ${file.definedOn.length} of ${counted(members, 'member')}`);
+  }
 
   // Somebody may have changed the task on a member since the file was sent.
   const task = taskOfFile(file);

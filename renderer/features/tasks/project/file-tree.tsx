@@ -42,7 +42,9 @@ export function treeRows(files: readonly ShownFile[], otherTasks: readonly strin
   };
 
   const paths = new Set(files.map(({ path }) => path));
-  const users = grouped(files, ({ uses }) => uses[0] ?? '');
+
+  // The first file that a test `uses` is the script that it tests.
+  const testsByScript = grouped(files, ({ uses }) => uses[0] ?? '');
   const followsItsScript = (test: ShownFile): boolean => test.kind === 'test' && paths.has(test.uses[0] ?? '');
 
   const top = files
@@ -54,7 +56,7 @@ export function treeRows(files: readonly ShownFile[], otherTasks: readonly strin
 
   return [
     ...top.flatMap((file) =>
-      [file, ...(users.get(file.path) ?? [])].map((shown) => ({
+      [file, ...(testsByScript.get(file.path) ?? [])].map((shown) => ({
         key: shown.path,
         group: folderName(file.path),
         file: shown,
@@ -74,10 +76,10 @@ interface FileTreeProps {
 export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): ReactElement {
   const { isNarrow, isStacked } = useFrame();
   const actions = useProjectActions(project);
-  const at = rows.findIndex(({ key }) => key === chosen);
+  const chosenIndex = rows.findIndex(({ key }) => key === chosen);
 
   const move = (event: KeyboardEvent): void => {
-    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 }[event.key] ?? -1;
+    const to = { ArrowDown: chosenIndex + 1, ArrowUp: chosenIndex - 1, Home: 0, End: rows.length - 1 }[event.key] ?? -1;
     const next = rows[to];
     if (next === undefined) return;
     event.preventDefault();
@@ -122,11 +124,11 @@ export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): Re
         role="listbox"
         aria-label="Files"
         tabIndex={0}
-        aria-activedescendant={at === -1 ? undefined : `file-${at}`}
+        aria-activedescendant={chosenIndex === -1 ? undefined : `file-${chosenIndex}`}
         onKeyDown={move}
         className="min-h-0 flex-1 overflow-y-auto pb-2 -outline-offset-2"
       >
-        <VisibleRows rows={rows} keyOf={({ key }) => key} rowPx={30} chosen={at}>
+        <VisibleRows rows={rows} keyOf={({ key }) => key} rowPx={30} chosen={chosenIndex}>
           {(row, place, index) => (
             <div role="presentation" {...place}>
               {row.group !== rows[index - 1]?.group && (
@@ -138,7 +140,7 @@ export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): Re
                 id={`file-${index}`}
                 row={row}
                 position={positionIn(rows, index)}
-                isChosen={index === at}
+                isChosen={index === chosenIndex}
                 hasWords={!isNarrow || isStacked}
                 onChoose={() => onChoose(row.key)}
               />

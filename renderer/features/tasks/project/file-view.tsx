@@ -44,6 +44,8 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
   const { save, dialog } = useSaveFile(project, file);
   const id = idOfFile(path);
   const isScript = path.endsWith('.tick');
+
+  // A task's YAML file has no script of its own, so the view replays the one that the task uses.
   const task = taskOfFile(file) ?? row?.model;
   const script = useDeferredValue(isScript ? text : (task?.script ?? ''));
   const vars = useStable(task?.vars ?? {});
@@ -56,15 +58,19 @@ export function FileView({ project, files, file, row }: FileViewProps): ReactEle
   const { isLow, isNarrow } = useFrame();
 
   // A low window has no room for the view below the script. It takes turns with the tests beside it.
-  const hasView = isTask && !(isLow && !isNarrow && isInspectorOpen);
+  const isViewDisplaced = isLow && !isNarrow && isInspectorOpen;
+  const hasView = isTask && !isViewDisplaced;
   const pane = useViewPane({ draft: versionOf({ id, script: hasView ? script : '', dbrps, vars }), row });
   const { notes, marked } = useLineMarks(pane, counters, nodes);
 
   const onKeyDown = (event: KeyboardEvent): void => {
     const key = hasMod(event) ? event.key.toLowerCase() : '';
-    if (key !== 's' && !(key === 'f' && event.shiftKey && isScript)) return;
+    const isSave = key === 's';
+    const isFormat = key === 'f' && event.shiftKey && isScript;
+    if (!isSave && !isFormat) return;
+
     event.preventDefault();
-    if (key === 's') void save();
+    if (isSave) void save();
     else edit(formatScript(text));
   };
 
@@ -154,6 +160,7 @@ function FileHead({ file: { path, kind, draft, state }, text, onEdit, onSave }: 
 /** What is wrong with the saved file, and what the members run instead. */
 function FileTrouble({ project, file }: Pick<FileViewProps, 'project' | 'file'>): ReactElement | null {
   const actions = useProjectActions(project);
+  // `error` is the app's own finding in the file, and `refusal` a member's answer to it.
   const { error, refusal, state } = file;
   const problem = error ?? refusal;
   if (problem === null && state.kind !== 'partial') return null;

@@ -35,13 +35,14 @@ export function NewFileDialog({
   const [kind, setKind] = useState<keyof typeof kinds>('task');
   const [name, setName] = useState('');
   const { folder, ending, text } = kinds[kind];
+  // A project that keeps its tasks at the top gets the new one there too.
   const hasTasksAtTop = project.files.some((file) => file.kind === 'task' && !file.path.includes('/'));
   const path = `${kind === 'task' && hasTasksAtTop ? '' : folder}${name}${ending}`;
   const problem = fileNameProblem(name, path, project);
   const isOff = name === '' || problem !== null;
 
   const create = (): void => {
-    changeDraft(fileDraftName(project, path), '', (begun) => begun || text(name), true);
+    changeDraft(fileDraftName(project, path), '', (earlierDraft) => earlierDraft || text(name), true);
     session.setState({ task: path });
     onClose();
   };

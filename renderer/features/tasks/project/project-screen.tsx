@@ -45,6 +45,7 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
     key.toLowerCase().includes(filter.trim().toLowerCase()),
   );
 
+  // A row's `file` is null for a task that only the members have.
   const chosen = findRow(rows, wanted);
   const taskId = chosen?.file?.kind === 'task' ? idOfFile(chosen.key) : chosen?.key;
   const task = tasks.find(({ id }) => id === taskId);

@@ -40,10 +40,11 @@ export function useRunTests() {
     const current = await readCurrent();
     if (!current.ok) return setAnswer(current);
 
+    // In a project, each result remembers the texts that it is based on, to tell when it is outdated.
     const bases = project ? testBases(project, current.value.drafts ?? {}) : null;
     const results = await runTests(bridge, current.value, bases);
 
-    // The tests of the open file may start meanwhile. This dialog still needs all results.
+    // `results` is null if the tests of the open file have started meanwhile. This dialog then runs all tests again.
     setAnswer(results ?? (await bridge.request('tests.run', current.value)));
   };
 

@@ -30,9 +30,13 @@ export function TestOutcome({ of: test }: { readonly of: TestResult }): ReactEle
   );
 }
 
+/** Such as `2 alerts, 5 points`. Only a test that checks written points has `points`. */
 function countsText({ fired, points }: TestResult): string {
-  const alerts = points !== undefined && fired === 0 ? [] : [counted(fired, 'alert')];
-  return [...alerts, ...(points === undefined ? [] : [counted(points.written, 'point')])].join(', ');
+  const alerts = counted(fired, 'alert');
+  if (points === undefined) return alerts;
+
+  const written = counted(points.written, 'point');
+  return fired === 0 ? written : `${alerts}, ${written}`;
 }
 
 function Points({
@@ -62,6 +66,7 @@ function Points({
   );
 }
 
+/** The alerts that differ. In a test of the whole project, each is a message of a `handler`. */
 function Alerts({
   sign,
   what,

@@ -19,6 +19,8 @@ type KeptResult = TestResult & { readonly basis: string | undefined };
 
 /** The newest result of each test, for each lab. */
 const useResults = create<ReadonlyMap<LabBridge, readonly KeptResult[]>>(() => new Map());
+
+/** The input of each lab's newest run. A run that finds another one here has been overtaken. */
 const newestRuns = new Map<LabBridge, object>();
 const noResults: readonly KeptResult[] = [];
 
@@ -52,9 +54,12 @@ export async function runTests(
     ...test,
     basis: bases?.get(testNameOf(test.name)),
   }));
-  const others = (useResults.getState().get(bridge) ?? []).filter(
-    ({ name }) => current.only !== undefined && !tests.some((test) => test.name === name),
-  );
+
+  // A run of `only` some tests keeps the results of the others.
+  const isPartialRun = current.only !== undefined;
+  const earlier = useResults.getState().get(bridge) ?? [];
+  const others = earlier.filter(({ name }) => isPartialRun && !tests.some((test) => test.name === name));
+
   useResults.setState((byLab) => new Map(byLab).set(bridge, [...others, ...tests]), true);
   return answer;
 }

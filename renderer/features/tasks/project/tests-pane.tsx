@@ -55,6 +55,7 @@ export function TestsPane({ project, files, file }: TestsPaneProps): ReactElemen
     return result === undefined ? [] : [{ test, result }];
   });
 
+  /** Drafts a version of the test that expects what has just happened, and opens it. */
   const update = (test: ShownFile, result: TestResult): void => {
     const withResults = test.testsProject === true ? withSentMessages : withExpectedAlerts;
     changeDraft(fileDraftName(project, test.path), test.text, (text) => withResults(text, result), true);
@@ -150,6 +151,8 @@ function useAutomaticRun(
     drafts: unsaved,
     bases: [...testBases(project, unsaved)],
   });
+
+  // The last run that has ended, and what it was a run `of`.
   const [done, setDone] = useState<{ readonly of: unknown; readonly error: string | null }>({ of: null, error: null });
 
   useEffect(() => {

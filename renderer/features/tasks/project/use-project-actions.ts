@@ -15,6 +15,8 @@ export interface ProjectActions {
 
 export function useProjectActions({ dir }: ProjectState): ProjectActions {
   const { bridge } = useLab();
+
+  /** Waits for the answer, has the screens read the members again, and shows `title` if it has failed. */
   const reported = async (title: string, asked: Promise<Answer<unknown>>): Promise<void> => {
     const answer = await asked;
     readAgain();

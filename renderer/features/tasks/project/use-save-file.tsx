@@ -17,8 +17,11 @@ export function useSaveFile(
 ): { readonly save: () => Promise<void>; readonly dialog: ReactElement | null } {
   const { bridge } = useLab();
   const name = fileDraftName(project, path);
+
+  // Set while the user must choose. `onDisk` is the file's text now, or null if it has been deleted.
   const [conflict, setConflict] = useState<{ readonly onDisk: string | null } | null>(null);
 
+  /** Writes the draft, but only if the file still has the text `base`. Null expects that there is no file. */
   const write = async (base: string | null): Promise<void> => {
     if (draft === undefined) return;
 
@@ -59,8 +62,10 @@ export function useSaveFile(
     </span>
   );
 
+  const isNewFile = !isOnDisk && draft?.base === '';
+
   return {
-    save: () => write(!isOnDisk && draft?.base === '' ? null : (draft?.base ?? null)),
+    save: () => write(isNewFile ? null : (draft?.base ?? null)),
     dialog: conflict && (
       <Dialog label={`${path} has changed on disk`} isOpen onClose={() => setConflict(null)} width={680} foot={foot}>
         <p className="px-[22px] pb-3 text-ink-2">

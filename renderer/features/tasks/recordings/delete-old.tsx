@@ -38,11 +38,10 @@ export function DeleteOld({ recordings, onAsk }: DeleteOldProps): ReactElement |
   const members = useHost((host) => host.members);
   const size = totalSize(recordings);
 
+  const isRunning = (member: string): boolean =>
+    members.some(({ name, process }) => name === member && process === 'running');
   const old = recordings.filter(
-    ({ member, at, status }) =>
-      status !== 'running' &&
-      now - at > weekMs &&
-      members.some(({ name, process }) => name === member && process === 'running'),
+    ({ member, at, status }) => status !== 'running' && now - at > weekMs && isRunning(member),
   );
 
   if (!canChange || size < muchSpace || old.length === 0) return null;

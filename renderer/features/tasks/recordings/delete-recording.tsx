@@ -12,7 +12,7 @@ import type { Deletion } from './delete-old.tsx';
 import { titleOf, type Recorded } from './recorded.ts';
 
 /** A deleted stream recording can be restored for ten seconds, if it has at most this many points. */
-const restorable = 50_000;
+const mostRestorablePoints = 50_000;
 
 /** Deletes a recording and offers Undo. If the deletion can't be undone, asks for confirmation first. */
 export function DeleteRecording({
@@ -25,7 +25,7 @@ export function DeleteRecording({
   const { member, id, type, status } = recorded;
   const api = useMemberApi();
   const target = useHost((host) => host.members.find(({ name }) => name === member));
-  const ask = (): void => onAsk({ recordings: [recorded], areOld: false });
+  const askFirst = (): void => onAsk({ recordings: [recorded], areOld: false });
   const title = titleOf(id);
 
   const restore = async (writes: unknown): Promise<void> => {
@@ -36,10 +36,11 @@ export function DeleteRecording({
   };
 
   const remove = async (): Promise<void> => {
-    if (type !== 'stream' || status !== 'finished') return ask();
+    if (type !== 'stream' || status !== 'finished') return askFirst();
 
-    const data = await api.read(member, getRecordedData(id, restorable));
-    if (!data.ok || data.value.points > restorable) return ask();
+    // Undo needs a copy of the points.
+    const data = await api.read(member, getRecordedData(id, mostRestorablePoints));
+    if (!data.ok || data.value.points > mostRestorablePoints) return askFirst();
 
     const command = kapacitorCommand(target, 'delete', 'recordings', id);
     const removed = await api.change(member, { ...deleteRecording(id), command });

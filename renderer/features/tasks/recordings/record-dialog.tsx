@@ -63,15 +63,17 @@ function missingIn(kind: RecordKind, { member, name, task, query }: Filled): str
   if (member === '') return 'To record, start a member.';
   if (kind === 'stream' && task === '') return 'To record, choose a member with a stream task.';
 
-  const empty = [
-    ...(name.trim() === '' ? ['a name'] : []),
-    ...(kind === 'query' && query.trim() === '' ? ['a query'] : []),
-  ];
+  const empty: string[] = [];
+  if (name.trim() === '') empty.push('a name');
+  if (kind === 'query' && query.trim() === '') empty.push('a query');
+
   return empty.length === 0 ? null : `To record, enter ${listed(empty)}.`;
 }
 
 function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: Filled): RecordForm {
   const api = useMemberApi();
+
+  // Until the user chooses, the first member and its first stream task count. Each is empty if there is none.
   const members = useAnswering();
   const member = members.find((name) => name === filled.member) ?? members[0] ?? '';
   const target = useHost((host) => host.members.find(({ name }) => name === member));
@@ -80,6 +82,7 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
   const streams = tasks.map((stream) => ({ value: stream.id, name: factsOf(stream).name }));
   const task = (tasks.find(({ id }) => id === filled.task) ?? tasks[0])?.id ?? '';
   const [error, setError] = useState<string | null>(null);
+
   const { name, length, query, type } = filled;
   const id = idFor(name);
   const words =

@@ -56,7 +56,8 @@ export interface RecordedFacts {
 /** How much data a recording contains. The amount is final once the recording has ended. */
 export function useRecordedFacts({ member, id, status }: Recorded): RecordedFacts | null {
   const everyMs = status === 'running' ? 1_000 : 3_600_000;
-  const request = getRecordedData(id, 0);
+  const mostPoints = 0; // Only the figures are needed.
+  const request = getRecordedData(id, mostPoints);
 
   // With the status in its path, the recording is read again as soon as it has ended.
   const { value } = useLive(member, { ...request, path: `${request.path}&${status}` }, { everyMs });

@@ -36,14 +36,16 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
   const { recordings, error } = useRecorded();
   const isLab = useIsLab();
   const canChange = useCanChange();
-  const used = useDataChoice(({ recording }) => recording);
-  const [chosen, setChosen] = useState<string | null>(used && keyOf(used));
+  const replayed = useDataChoice(({ recording }) => recording);
+  const [chosen, setChosen] = useState<string | null>(replayed && keyOf(replayed));
+
+  // Each is null unless its dialog is open: the one that records this kind of data, or the one that deletes.
   const [kind, setKind] = useState<RecordKind | null>(null);
   const [deleting, setDeleting] = useState<Deletion | null>(null);
   const shown = recordings?.find((recorded) => keyOf(recorded) === chosen) ?? recordings?.[0];
   const recordLastMinutes = useLastMinutesAsRecording((member, id) => setChosen(keyOf({ member, id })));
 
-  const use = (): void => {
+  const replayShown = (): void => {
     if (shown !== undefined)
       useDataChoice.setState({ kind: 'recording', recording: { member: shown.member, id: shown.id } });
     onClose();
@@ -76,7 +78,7 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
   const foot = {
     lead: <span className="flex flex-wrap gap-2">{recordButtons}</span>,
     cancelName: 'Close',
-    confirm: { children: 'Use this recording', isOff: shown?.status !== 'finished', onClick: use },
+    confirm: { children: 'Use this recording', isOff: shown?.status !== 'finished', onClick: replayShown },
   };
 
   return (

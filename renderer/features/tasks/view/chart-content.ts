@@ -7,6 +7,7 @@ import { chartThresholds, lineOf, stateLane, versionLanes } from '../../../share
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { counted } from '../../../state/selectors/words.ts';
 
+/** A spell is a stretch of time in which a group had one raised level. */
 export type GroupSpells = Pick<ViewGroup, 'name' | 'spells'>;
 
 interface ChartInput {
@@ -39,8 +40,9 @@ export function chartContent(input: ChartInput): ChartContent {
   const { view, isLive, hasLevels } = input;
   const drawn = view.groups.filter(({ curve }) => curve !== undefined);
 
-  // A young lab's data would be a sliver of the whole range.
-  const firstMs = Math.min(view.toMs - shortestMs, ...drawn.map(({ curve }) => curve?.[0]?.[0] ?? Infinity));
+  // A live chart begins with its first point, because a young lab's data would be a sliver of the whole range.
+  const curveStarts = drawn.map(({ curve }) => curve?.[0]?.[0] ?? Infinity);
+  const firstMs = Math.min(view.toMs - shortestMs, ...curveStarts);
   const fromMs = isLive ? Math.max(view.fromMs, firstMs) : view.fromMs;
 
   const thresholds = hasLevels ? chartThresholds(view) : [];
@@ -52,7 +54,8 @@ export function chartContent(input: ChartInput): ChartContent {
 }
 
 function valueLines(groups: readonly ViewGroup[], { rows, chosen, hasLevels, isEdited }: ChartInput): ChartLine[] {
-  // A line gets a level's colour only if it shows why.
+  // A line gets a level's colour only if it shows why: the replay agrees with the members, and no other `field` than
+  // the charted one decides the level.
   const explained = rows.filter((row) => row.verdict !== 'differs' && row.group?.field === null);
   const levels = new Map(hasLevels && !isEdited ? explained.map(({ key, level }) => [key, level]) : []);
 
@@ -67,6 +70,8 @@ function levelLanes(input: ChartInput): readonly ChartLane[] {
   if (chosen === undefined) return [];
 
   const group = view.groups.find(({ key }) => key === chosen.key);
+
+  // An edit gets a lane for each version. With a `cause`, the replay differs from the members, and would mislead.
   if (isEdited && group !== undefined && chosen.cause === undefined) return versionLanes(group);
 
   const lane =

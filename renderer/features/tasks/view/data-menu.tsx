@@ -21,6 +21,8 @@ export function DataMenu({
 }): ReactElement {
   const { draft } = subject;
   const { kind, lengthMs, recording, test } = choice;
+
+  // In a project, the data of the script's tests is offered too. A test `uses` its script first.
   const files = useProject()?.files ?? [];
   const script = files.find((file) => file.kind === 'task' && idOfFile(file.path) === draft.task);
   const tests = files.filter((file) => file.kind === 'test' && script !== undefined && file.uses[0] === script.path);

@@ -27,6 +27,9 @@ export function figureWidth(rows: readonly Claim[]): number {
   return Math.max(72, ...lengths.map((length) => 9 * length));
 }
 
+/**
+ * Each row is a claim about one group: its level on the members, its replay in `group`, and whether the two agree.
+ */
 interface GroupsTableProps {
   readonly rows: readonly Claim[];
   readonly view: RuleView | undefined;
@@ -87,7 +90,10 @@ export function GroupsTable({ rows, view, chosen, onChoose }: GroupsTableProps):
   );
 }
 
-/** For a group that is not raised. Only one that is known to be fine gets a tick. */
+/**
+ * For a group that is not raised. Only one that is known to be fine gets a tick. `holding` is past a threshold, but
+ * not for long enough yet, and `beyond` is past it without an alert.
+ */
 function calmIcon({ group, verdict }: Claim): LucideIcon {
   if (group?.standing.kind === 'holding') return Hourglass;
 
@@ -98,7 +104,9 @@ function calmIcon({ group, verdict }: Claim): LucideIcon {
 function Cells({ row, view }: { readonly row: Claim } & Pick<GroupsTableProps, 'view'>): ReactElement {
   const { name, level, value, verdict } = row;
   // A replay that differs must not speak for the members' alert.
-  const group = verdict === 'differs' && level !== undefined ? undefined : row.group;
+  const contradictsAlert = verdict === 'differs' && level !== undefined;
+  const group = contradictsAlert ? undefined : row.group;
+
   const words = rowWords(row, view, wallNow());
   const [first, ...rest] = name.split(' ');
   const age = group?.isOld === true && view !== undefined ? `${spanWords(view.toMs - group.atMs)} old. ` : '';

@@ -15,6 +15,7 @@ interface Surroundings {
 
 /** Says why there is no replay, or else what it shows. */
 export function paneHeadline(pane: ViewPaneState, { isLab, isUnseen }: Surroundings): Headline {
+  // `seen` is the last replay, `choice` its data, and `record` what the members have really raised.
   const { seen, trouble, choice, subject, record, claims, isEdited } = pane;
   const titled = (title: string): Headline => ({ title, text: '' });
 

@@ -16,6 +16,11 @@ export interface RowWords {
 
 export const sideOf = (isAbove: boolean): string => (isAbove ? 'above' : 'below');
 
+/**
+ * A claim has the members' `level` for a group, and its replay in `group`. A `cause` says why the two differ. The
+ * replay's `standing` says where the value is: `near` a threshold, `beyond` it, `holding` until it has lasted long
+ * enough, or past it only for a `brief` time. A condition without a threshold has a `state`.
+ */
 export function rowWords(claim: Claim, view: RuleView | undefined, nowMs: number): RowWords {
   const { group, level, verdict, cause, alertCount, sharers } = claim;
   if (verdict === 'differs' && cause !== undefined) return differingWords(claim, cause, nowMs);
@@ -74,7 +79,10 @@ function distanceWords(group: ViewGroup, standing: Extract<Standing, { distance:
 
   const { field } = group;
   const isBeyond = standing.kind === 'beyond' || standing.kind === 'holding';
-  const where = `${sideOf(standing.isAbove === isBeyond)} ${thresholdWords[standing.level]}`;
+
+  // `isAbove` is the side on which the rule fires. A value that is not beyond the threshold is on the other one.
+  const isValueAbove = isBeyond ? standing.isAbove : !standing.isAbove;
+  const where = `${sideOf(isValueAbove)} ${thresholdWords[standing.level]}`;
   const distance = `${valueWords(standing.distance)} ${where}`;
   return field === null ? distance : `${field} ${distance}`;
 }
@@ -103,7 +111,8 @@ function calmWords(group: ViewGroup, view: RuleView): RowWords {
   if (standing.kind === 'unknown') return { text: field ?? '' };
 
   if (standing.kind === 'state') {
-    const least = standing.sinceMs <= view.fromMs + 60_000 ? 'at least ' : '';
+    const mayBeOlderThanView = standing.sinceMs <= view.fromMs + 60_000;
+    const least = mayBeOlderThanView ? 'at least ' : '';
     const lasted = `${least}${spanWords(view.toMs - Math.max(view.fromMs, standing.sinceMs))}`;
     return { text: `${named}${standing.isMet ? 'Met' : 'Not met'} for ${lasted}` };
   }

@@ -34,13 +34,17 @@ export function SaveAsTest({
   if (!useIsLab() || seen === null) return null;
 
   const readData: ComponentProps<typeof SaveTestDialog>['readData'] = async () => {
+    // Pasted lines, a test or a recording are on the page already. Recent data is read from the host.
     if (sample !== null) {
       const [usual = defaultPlace] = placesOf({ script: draft.script, dbrps: draft.dbrps, vars: null });
       const writes = sample.writes.map(({ place = usual, points }) => ({ ...place, lines: points }));
       return ok({ writes, queries: [...(sample.recorded ?? [])], notice: sample.isCut === true ? cutNotice : '' });
     }
+
+    // `access` says how to read the data. A string says why there is no way.
     if (typeof access === 'string') return err('the lab has no data');
 
+    // `canIsolate` means that one group's points are enough to replay its alerts.
     const { fromMs, toMs, canIsolate } = seen.sight;
     const range = { fromMs: Math.floor(fromMs), toMs: Math.ceil(toMs), tags: canIsolate ? tags : {} };
     const read = await bridge.request('backtest.sample', { ...access, ...range, draft, deployed: null });

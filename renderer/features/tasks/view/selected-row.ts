@@ -41,10 +41,13 @@ export function lastFiredGroup(view: RuleView, record: RuleRecord | null): Pick<
 
 /** When the members last raised an alert in the view's range, and for which group. */
 export function lastRecordedFiring({ running, fromMs }: RuleView, { changes }: RuleRecord) {
+  // Finds the replayed groups that a recorded change belongs to. The changes come newest first.
   const findGroups = traceFinder(running.traces);
 
   for (const change of changes) {
-    const [group] = change.level !== 'OK' && change.atMs >= fromMs ? findGroups(change) : [];
+    if (change.level === 'OK' || change.atMs < fromMs) continue;
+
+    const [group] = findGroups(change);
     if (group !== undefined) return { group, atMs: change.atMs };
   }
 

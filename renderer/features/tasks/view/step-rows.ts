@@ -20,7 +20,7 @@ export interface StepRow {
 }
 
 export function stepRows(view: RuleView | undefined, live: LivePipeline | null, script: ScriptNodes): StepRow[] {
-  // The members' nodes are those of the saved script.
+  // The members' nodes are those of the saved script, so a step of an edited one may have no partner.
   const running = live?.isRunning === true ? live.pipeline.nodes : [];
   const reported = running.filter(({ title }) => title !== 'stream' && title !== 'batch');
   const steps = view?.steps ?? reported.map((node) => reportedStep(node, script));

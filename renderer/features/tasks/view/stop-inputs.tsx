@@ -19,9 +19,9 @@ export function StopInputs({ stop: { inputs, remedy } }: { readonly stop: ViewSt
 }
 
 /** The tags that explain the stop are marked. */
-function InputCard({ input: { title, lines, odd, total } }: { readonly input: StepInput }): ReactElement {
+function InputCard({ input: { title, lines, odd: oddTags, total } }: { readonly input: StepInput }): ReactElement {
   const marked = (word: string): ReactNode => {
-    const isOdd = odd.some((tag) => word.startsWith(`${tag}=`));
+    const isOdd = oddTags.some((tag) => word.startsWith(`${tag}=`));
     return isOdd ? <mark className="rounded-xs bg-suspect-soft px-[3px] py-px text-warning">{word}</mark> : word;
   };
 

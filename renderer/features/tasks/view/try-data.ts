@@ -129,6 +129,8 @@ const nothingYet: TryDataState = { data: null, error: null };
 export function useTryData(source: TrySource | null): TryDataState {
   const { bridge } = useLab();
   const isLab = useIsLab();
+
+  // As text, an equal source doesn't restart the effect.
   const key = JSON.stringify(source);
   const [state, setState] = useState({ key, read: nothingYet });
 
@@ -154,7 +156,10 @@ export function useTryData(source: TrySource | null): TryDataState {
           return { key, read: answer.ok ? { data: answer.value, error: null } : { data: last, error: answer.error } };
         });
       }
-      if (wanted.kind === 'recent' && (isLab || document.hidden)) timer = setTimeout(() => void read(), refreshMs);
+
+      // A hidden page has skipped its read, so even a connection tries again.
+      const readsAgain = wanted.kind === 'recent' && (isLab || document.hidden);
+      if (readsAgain) timer = setTimeout(() => void read(), refreshMs);
     };
 
     // When the user changes something on a member, refetch only if the last read failed, because this data can be

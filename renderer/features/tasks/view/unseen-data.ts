@@ -23,6 +23,7 @@ export function unseenData(
   writes: readonly PreviewWrite[],
   url: string,
 ): UnseenData | null {
+  // An arrival is a measurement that the members have received, with its database and retention policy.
   const reads = readerOf(task);
   const received = arrivals.filter((arrival) => reads(arrival, arrival.measurement));
 
@@ -48,6 +49,8 @@ export function unseenData(
 /** Whether this write has points of the measurement that has arrived. */
 function holds({ place, points }: PreviewWrite, { db, rp, measurement }: Arrival): boolean {
   if (place?.db !== db || place.rp !== rp || typeof points !== 'string') return false;
+
+  // A line begins with its measurement, in which commas and spaces are escaped.
   const name = measurement.replaceAll(/[, ]/g, String.raw`\$&`);
   return [`${name},`, `${name} `].some((start) => points.startsWith(start) || points.includes(`\n${start}`));
 }

@@ -15,6 +15,7 @@ export function useLineMarks(
   script: ScriptNodes,
   otherwise = noLines,
 ) {
+  // The counts come from the replay (`view`) if it has points, and otherwise from the running task.
   const view = trouble === null ? seen?.sight : undefined;
   const pipeline = live?.isRunning === true ? live.pipeline : undefined;
 
@@ -23,11 +24,11 @@ export function useLineMarks(
     return pipeline === undefined ? new Map<number, LineNote>() : memberFigures(pipeline, script);
   }, [view, pipeline, script]);
 
-  const stop = view?.hasPoints === true ? view.stop?.node : undefined;
+  const stoppingNode = view?.hasPoints === true ? view.stop?.node : undefined;
   const marked = useMemo(() => {
     if (step !== null) return script.linesOf(step);
-    return stop === undefined ? otherwise : script.linesOf(stop).slice(0, 1);
-  }, [step, stop, script, otherwise]);
+    return stoppingNode === undefined ? otherwise : script.linesOf(stoppingNode).slice(0, 1);
+  }, [step, stoppingNode, script, otherwise]);
 
   return { notes, marked };
 }

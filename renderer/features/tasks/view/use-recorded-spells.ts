@@ -16,9 +16,12 @@ export function useRecordedSpells(
   fromMs: number,
 ): readonly Spell[] | null {
   const entries = useHistory(pane, row && { id: row.id })?.entries ?? null;
-  if (pane.record === null || row === undefined || (entries === null && row.alert === undefined)) return null;
+  if (pane.record === null || row === undefined) return null;
 
-  return spellsSince(fromMs, recordedChanges(entries ?? [], row.id, isQueried(pane)), row);
+  const isAnythingKnown = entries !== null || row.alert !== undefined;
+  if (!isAnythingKnown) return null;
+
+  return spellsSince(fromMs, recordedChanges(entries ?? [], row.id, isBatchTask(pane)), row);
 }
 
 /** The same for all groups but the chosen one. Null unless one page of the history has the whole range. */
@@ -38,7 +41,7 @@ export function useOtherIncidents(
 
   return Array.from(ids, (id) => {
     const row = rows.get(id);
-    const changes = recordedChanges(byId.get(id) ?? [], id, isQueried(pane));
+    const changes = recordedChanges(byId.get(id) ?? [], id, isBatchTask(pane));
     const alert = open.get(id);
     return {
       name: row?.name ?? id,
@@ -50,22 +53,26 @@ export function useOtherIncidents(
 /** The newest page of the rule's history in the view's range. Null without a filter, on an original, and until it has been read. */
 function useHistory({ record, subject, choice }: ViewPaneState, filter: { readonly id?: string } | undefined) {
   const [member = null] = useAnswering();
-  const areOriginals = useLacks('alerts');
-  const isWanted = record !== null && filter !== undefined && !areOriginals;
+  const lacksHistory = useLacks('alerts');
+  const isWanted = record !== null && filter !== undefined && !lacksHistory;
 
   const request = getHistory({ task: subject.draft.task, ...filter, since: `${Math.ceil(choice.lengthMs / 60_000)}m` });
   return useLive(isWanted ? member : null, request, { everyMs: 5_000 }).value;
 }
 
-const isQueried = ({ subject }: ViewPaneState): boolean => subject.row?.model.type === 'batch';
+const isBatchTask = ({ subject }: ViewPaneState): boolean => subject.row?.model.type === 'batch';
 
+/**
+ * The stretches of time with a raised level. `alert` is the group's open alert, and a spell that goes on has no end.
+ */
 function spellsSince(
   fromMs: number,
   changes: readonly RecordedChange[],
   { alert, sinceMs }: Pick<Claim, 'alert' | 'sinceMs'>,
 ): readonly Spell[] {
   const spells = recordedSpells(changes, alert && { level: alert.level, sinceMs });
-  // A rule without recoveries leaves its last change open.
+
+  // A rule without recoveries records no OK. Without an open alert, its last spell ends where it began.
   const ended = spells.map((spell) =>
     spell.toMs === null && alert === undefined ? { ...spell, toMs: spell.fromMs } : spell,
   );

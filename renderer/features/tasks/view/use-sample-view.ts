@@ -30,7 +30,7 @@ interface Answered {
   readonly data: TryData;
 }
 
-/** If `asked` is null, nothing runs. */
+/** Replays the question on the chosen data. A replay that succeeds is of the kind `seen`. With null, nothing runs. */
 export function useSampleView(asked: ViewQuestion<ScriptVersion> | null, choice: DataChoice): SampleView {
   const question = useStable(asked);
   const { measurement, lagMs } = useMemo(() => scriptNeeds(question?.draft), [question]);
@@ -41,7 +41,9 @@ export function useSampleView(asked: ViewQuestion<ScriptVersion> | null, choice:
   useEffect(() => {
     if (question === null || data === null) return undefined;
 
-    const input = replayInput(question, data, choice.kind === 'lines' ? lagMs : 0);
+    // After pasted lines, the clock runs on until every query has read the last one.
+    const restMs = choice.kind === 'lines' ? lagMs : 0;
+    const input = replayInput(question, data, restMs);
     let cancel = (): void => undefined;
 
     const show = (last: ViewAnswer): void =>

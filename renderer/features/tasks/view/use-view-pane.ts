@@ -33,8 +33,9 @@ export interface ViewPaneState extends ViewState {
   /** The data, unless it comes from InfluxDB. */
   readonly sample: TryData | null;
   readonly isEdited: boolean;
-  /** Null unless it is known, and is about the data that is shown. */
+  /** What the members have really raised. Null until it is known, and unless live data is shown. */
   readonly record: RuleRecord | null;
+  /** For each group: its level on the members, its value in the replay, and whether the two agree. */
   readonly claims: readonly Claim[];
   readonly chosen: GroupChoice | null;
   readonly choose: (group: GroupChoice) => void;
@@ -62,12 +63,14 @@ export function useViewPane(subject: ViewSubject): ViewPaneState {
   const isEdited = saved !== null && !isSameVersion(saved, draft);
   const isHidden = row !== undefined && hasHiddenScript(row.model);
   const isLive = choice.kind === 'recent';
-  const record = useRecord(isLive ? row?.model : undefined, row?.enabledOn.length === 0);
+  const isDisabled = row?.enabledOn.length === 0;
+  const record = useRecord(isLive ? row?.model : undefined, isDisabled);
 
   const wanted = groupsToDraw(chosen, record);
   const canReplay = !isHidden && draft.script.trim() !== '';
   const question = canReplay ? { draft, saved: isEdited ? saved : null, chart, wanted, step: step ?? undefined } : null;
 
+  // The host replays live data, and the page's worker any other. The one that gets null does nothing.
   const { lengthMs } = choice;
   const live = useRuleView(isLive ? question : null, { lengthMs });
   const sample = useSampleView(isLive ? null : question, choice);
@@ -76,6 +79,7 @@ export function useViewPane(subject: ViewSubject): ViewPaneState {
   const needsMore = isLive && chosen !== null && live.seen?.read.isShortened === true && live.seen.sight.canIsolate;
   const alone = useRuleView(needsMore ? question : null, { lengthMs, only: chosen?.tags ?? {} }).seen?.sight;
 
+  // The last replay stays while the script is broken or unfinished, but only its curves still mean something.
   const state = isLive ? live : sample;
   const last = question === null ? null : state.seen;
   const hasOnlyCurves = isAboutScript(state.trouble) || subject.unfinished !== undefined;

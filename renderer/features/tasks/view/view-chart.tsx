@@ -25,6 +25,7 @@ interface ViewChartProps {
 }
 
 export function ViewChart({ pane, view: ofAllGroups, rows, chosen, height, editorOf }: ViewChartProps): ReactElement {
+  // If the range was shortened for all groups, the chosen group has a longer replay of its own.
   const view = pane.alone ?? ofAllGroups;
   const isLive = pane.choice.kind === 'recent';
 
@@ -42,6 +43,7 @@ export function ViewChart({ pane, view: ofAllGroups, rows, chosen, height, edito
     hasLevels: pane.subject.unfinished === undefined,
   });
 
+  // A threshold that the saved version had (`was`) can't be dragged.
   const withEditor = (threshold: ChartThreshold): ChartThreshold =>
     threshold.look === 'was' ? threshold : { ...threshold, onChange: editorOf?.(threshold) };
 

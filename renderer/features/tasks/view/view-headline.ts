@@ -19,7 +19,9 @@ import { lastRecordedFiring } from './selected-row.ts';
 
 interface Situation {
   readonly view: RuleView;
+  /** For each group: its level on the members, its replay, and whether the two differ. The worst come first. */
   readonly claims: readonly Claim[];
+  /** What the members have really raised. Null if the levels come from the replay alone. */
   readonly record: RuleRecord | null;
   /** Where the points are from, such as `the lab`. */
   readonly source: string;
@@ -61,9 +63,9 @@ function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headlin
   const differing = claims.filter(({ verdict }) => verdict === 'differs');
   const difference = differenceWords(differing);
 
-  const calm = claims.flatMap(({ level, group, verdict }) =>
-    level === undefined && verdict !== 'differs' ? (group ?? []) : [],
-  );
+  // The groups that are OK on the members and in the replay. `next` is the one that is nearest to firing.
+  const calmClaims = claims.filter(({ level, verdict }) => level === undefined && verdict !== 'differs');
+  const calm = calmClaims.flatMap(({ group }) => group ?? []);
   const [next, ...others] = calm.filter(({ value, isOld }) => value !== null && !isOld);
 
   // "The other hosts" would include those that differ.
@@ -170,7 +172,8 @@ function restWords(others: readonly ViewGroup[], { groupTags, groups, groupCount
   if (values.length === 0 || isAbove === undefined || thresholds.some((threshold) => threshold.isAbove !== isAbove))
     return '';
 
-  const count = values.length + groupCount - groups.length;
+  const unlistedCount = groupCount - groups.length;
+  const count = values.length + unlistedCount;
   const noun = groupTags.join() === 'host' ? 'host' : 'group';
   const worst = valueWords(values.reduce((a, b) => (isAbove ? Math.max(a, b) : Math.min(a, b))));
   return count === 1

@@ -41,6 +41,8 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
   const height = useSize(box)?.height ?? 0;
   const isLab = useIsLab();
   const [areRecordingsOpen, setRecordingsOpen] = useState(false);
+
+  // Another screen may have asked for one group. That becomes the first search, and is then forgotten.
   const [search, setSearch] = useState(() => wantedGroup.getState().text);
   useEffect(() => wantedGroup.setState({ text: '' }), []);
 
@@ -64,6 +66,7 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
     ...(view?.remarks ?? []),
   ].filter(Boolean);
 
+  // Set if a complete replay needs more points than are read without asking.
   const more = seen?.read.more;
 
   // The lists give way first, and then the chart.
@@ -126,7 +129,7 @@ function RecordButton({ onClick }: { readonly onClick: () => void }): ReactEleme
   ) : null;
 }
 
-/** Says if the members get points that the replay lacks. */
+/** If the live replay has no points, says what the members have received all the same. Null if there is nothing. */
 function useArrivalNote(
   { seen, choice, subject: { draft, row } }: ViewPaneState,
   { live, member }: MemberCounters,
@@ -151,7 +154,7 @@ const noWrites: readonly PreviewWrite[] = [];
 /** Says if the replayed events would go to a topic without handlers. */
 function useUnheardTopic(view: RuleView | undefined): string | null {
   const topics = useHost((host) => host.topics);
-  // Kapacitor 1.5.4 doesn't report its topics.
+  // Kapacitor 1.5.4, which lacks the API for alerts, doesn't report its topics.
   const areTopicsUnknown = useLacks('alerts');
   if (areTopicsUnknown || view === undefined || view.eventCount === 0) return null;
 

@@ -42,7 +42,10 @@ export function ViewTables(props: ViewTablesProps): ReactElement {
   const hasNoValues = view === undefined ? pane.trouble !== null : view.groupCount === 0;
   const tab = clickedTab ?? (hasNoValues && rows.length === 0 ? 'steps' : 'groups');
   const groupCount = Math.max(rows.length, view?.groupCount ?? 0);
-  const testedGroup = pane.chosen ?? rows.find(({ group }) => group?.spells.length) ?? chosen;
+
+  // A test is about the clicked group, or else one that fires in the replay, or else the selected one.
+  const firingInReplay = rows.find(({ group }) => group !== undefined && group.spells.length > 0);
+  const testedGroup = pane.chosen ?? firingInReplay ?? chosen;
 
   const matching = rows.filter((row) => matchesSearch(row, search));
   const widths = { '--figure-width': `${figureWidth(tab === 'groups' ? matching : [])}px` } as CSSProperties;
@@ -116,7 +119,9 @@ function MemberChoice({
   const ageMs = useNow(1_000) - (live?.readAt ?? Infinity);
   const age = ageMs > staleMs ? `, ${spanWords(ageMs)} old` : '';
   const name = `${member ?? 'All members'}${age}`;
-  const items = [...holders, ...(holders.length > 1 ? [null] : [])].map((choice) => ({
+
+  const choices = holders.length > 1 ? [...holders, null] : holders;
+  const items = choices.map((choice) => ({
     name: choice ?? 'All members',
     isChecked: choice === member,
     run: () => setMember(choice),
