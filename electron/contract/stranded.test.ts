@@ -63,3 +63,14 @@ it.each([
 ])('knows whether an alert is left behind if its task %s', (_, alert, before, running, expected) => {
   expect(strandedBy(alert, [before], running)).toBe(expected);
 });
+
+it("leaves a forwarded alert alone if the rule's new topic feeds its topic too", () => {
+  const [gone, moved] = [[task('a')], [task('a', `${byHost}.topic('u')`)]];
+  const withOtherId = [task('a', `.id('x:{{ index .Tags "host" }}').topic('u')`)];
+  const feeds = (from, to) => from === 'u' && to === 'all';
+
+  expect(strandedBy(open('cpu:web', 'all'), gone, moved, feeds)).toBeUndefined();
+  expect(strandedBy(open('cpu:web', 'all'), gone, withOtherId, feeds)).toBe('a');
+  expect(strandedBy(open('cpu:web', 'other'), gone, moved, feeds)).toBe('a');
+  expect(strandedBy(open('cpu:web'), gone, moved, feeds)).toBe('a');
+});

@@ -78,11 +78,13 @@ export const clearReasons = {
 /**
  * The ID of the task that leaves this alert behind, or undefined if none does. `gone` has the versions that stop running,
  * and `running` every task that runs afterwards. A renamed task takes over the alerts whose IDs it makes in the same way.
+ * `feeds` says whether handlers pass a topic's alerts on to another one afterwards.
  */
 export function strandedBy(
   alert: OpenAlert,
   gone: readonly Outlined[],
   running: readonly Outlined[],
+  feeds: (from: string, to: string) => boolean = () => false,
 ): string | undefined {
   const idsInTopic = idTemplateFinder(alert.topic, gone);
   const fits = (id: IdTemplate): boolean => fitsPieces(alert.id, knownPieces(id, alert));
@@ -115,6 +117,14 @@ export function strandedBy(
   const ownTopics = raisers.flatMap(({ outline }) => topicsIn(outline));
   const isForwarded = oldIds.length === 0 && ownTopics.length > 0 && taskOfTopic(alert.topic) === undefined;
   if (!isForwarded) return raiser.id;
+
+  // If the rule has moved to a topic that feeds this one too, a clear here would end the alert in its new topic.
+  const nodesIn = (tasks: readonly Outlined[]) => tasks.flatMap(({ outline }) => alertsIn(outline));
+  const forwardedIds = new Set(nodesIn(raisers).flatMap(({ id }) => (fits(id) ? JSON.stringify(id) : [])));
+  const isFedAgain = nodesIn(running).some(
+    ({ id, topic }) => forwardedIds.has(JSON.stringify(id)) && feeds(topic, alert.topic),
+  );
+  if (isFedAgain) return undefined;
 
   const isLeft = ownTopics.some((topic) => strandedBy({ ...alert, topic }, gone, running) !== undefined);
   return isLeft ? raiser.id : undefined;

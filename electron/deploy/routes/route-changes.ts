@@ -10,9 +10,9 @@ import type { Loss } from '../../../member/health/routes/reach.ts';
 import { receiverName } from '../../../member/health/routes/route.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { noteCheck, warningCheck, type Change, type ChecksByChange, type Member, type Step } from '../change.ts';
-import { tasksAfter } from '../checks/tasks-after.ts';
-import { affectedTasks, definitionKey, enabledTasks, groupDefinitions, keyOfName, textsIn } from '../definition.ts';
-import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
+import { handlersAfter, tasksAfter } from '../checks/tasks-after.ts';
+import { affectedTasks, enabledTasks, keyOfName, textsIn } from '../definition.ts';
+import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 import { MemberServices } from '../server/member-services.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
 import { wiringFor, type Outlines } from './outlines.ts';
@@ -156,15 +156,6 @@ export class RouteChanges {
 function withRoutes(outline: Outline | null, wiring: Wiring): RoutedTask | null {
   if (outline === null || outline.known === 'nothing') return null;
   return { outline, routes: routesOf(outline, wiring) };
-}
-
-function handlersAfter({ handlers }: Definitions, steps: readonly Step[]): readonly HandlerDefinition[] {
-  const oldVersions = steps.flatMap(({ had }) => had ?? []);
-  const replaced = new Set(oldVersions.map((definition) => definitionKey(definition)));
-
-  const kept = handlers.filter((handler) => !replaced.has(definitionKey(handler)));
-  const written = groupDefinitions(steps.flatMap(({ wanted }) => wanted ?? [])).handlers;
-  return [...kept, ...written];
 }
 
 function joinRemarks(remarks: readonly Remark[]): RolloutCheck[] {

@@ -5,6 +5,7 @@
 import { firingKey } from '../../../member/api/firing-account.ts';
 import { createTemplate, listTemplates, updateTemplate } from '../../../member/api/routes/tasks.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { topicsIn } from '../../../member/health/routes/outline.ts';
 import { defineWords } from '../../contract/kapacitor-command.ts';
 import type { IntentOf, RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
@@ -81,7 +82,8 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
     const handsOver = !isRedirected && !isNew;
 
     const keepsOld = (intent.staying?.length ?? 0) > 0;
-    const chosen = intent.isForced === true ? [] : chosenAlerts(open.alerts, choice);
+    const picked = intent.isForced === true ? [] : chosenAlerts(open.alerts, choice);
+    const chosen = isMoved ? withoutForwarded(picked, affected?.topics ?? []) : picked;
     const moved =
       isMoved && !keepsOld
         ? [...(intent.cleared ?? []), ...chosen.map((alert) => ({ topic: alert.topic, id: alert.id }))]
@@ -124,6 +126,16 @@ async function staysInTopic({ content, oldHandler, newHandler }: Save): Promise<
 
   const outline = await compileOutline({ id: content.id, script: content.script, vars: content.vars ?? {} });
   return topicsIn(outline).includes(oldHandler.topic);
+}
+
+/**
+ * Leaves out the alerts that a handler has passed on from the rule's own topics, because their OK takes the same way. A
+ * clear would go to the topic that has fed them last, which may be the rule's new one by now.
+ */
+function withoutForwarded(alerts: readonly RuleAlert[], ownTopics: readonly string[]): readonly RuleAlert[] {
+  const isOwn = ({ topic }: RuleAlert): boolean => ownTopics.includes(topic) || taskOfTopic(topic) !== undefined;
+  const ownIds = new Set(alerts.filter(isOwn).map(({ id }) => id));
+  return alerts.filter((alert) => isOwn(alert) || !ownIds.has(alert.id));
 }
 
 /** Whether the new version has its alerts in other topics than the old one. */
