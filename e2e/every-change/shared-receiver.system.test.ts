@@ -96,13 +96,7 @@ test('a moved alert that an older member leaves ended behind publish is named, a
   expect(failures).toEqual(['paging shows job:steady as ended; clear it in night, so that it fires again']);
 });
 
-test('a rule that gets its name back before it has evaluated under the other one sends no OK', async () => {
-  const { site, send } = await openSite();
-  const task = taskOf(first, { route: 'script', hasWindow: true });
-  await send(createTask({ ...task, script: task.script.replaceAll('2s', '20s') }));
-  site.fail('steady');
-  await site.pass(42_000);
-
+function renamerOf(site) {
   const cluster = {
     answering: () => site.names,
     api: (name) => site.client(name),
@@ -110,11 +104,39 @@ test('a rule that gets its name back before it has evaluated under the other one
     clock: site,
   };
   const engine = new RuleChanges({ list: () => [], note: async () => undefined, forget: async () => undefined });
-  const rename = async (from, newName) => {
+
+  return async (from, newName) => {
     const targets = { id: from, members: site.names.slice(0, 1), isShared: true, topics: [`main:${from}:alert4`] };
     const plan = await engine.plan(cluster, { ...targets, kind: 'rename', newName }, () => '');
     return engine.run(cluster, plan.value.fingerprint, { shown: [], alerts: 'keep' });
   };
+}
+
+test("a rename changes nothing while the script's handler has a page waiting", async () => {
+  const { site, send } = await openSite();
+  await send(createTask(taskOf(first, { route: 'script', hasWindow: true })));
+  site.pager = 'is down';
+  site.fail('steady');
+  await site.pass(10_000);
+
+  const { left, retry } = await site.finish(renamerOf(site)(first.id, 'builds'));
+  expect(left).toEqual(['jobs has not been renamed.']);
+  expect(retry).not.toBeNull();
+
+  site.pager = 'accepts';
+  await site.pass(60_000);
+  expect(site.pages.map(({ event }) => event.level)).toEqual(['CRITICAL']);
+  for (const { service } of site.served.values()) expect([...service.catalog().tasks.keys()]).toEqual(['jobs']);
+});
+
+test('a rule that gets its name back before it has evaluated under the other one sends no OK', async () => {
+  const { site, send } = await openSite();
+  const task = taskOf(first, { route: 'script', hasWindow: true });
+  await send(createTask({ ...task, script: task.script.replaceAll('2s', '20s') }));
+  site.fail('steady');
+  await site.pass(42_000);
+
+  const rename = renamerOf(site);
   expect((await site.finish(rename(first.id, 'builds'))).retry).toBeNull();
   await site.pass(2_000);
   expect((await site.finish(rename('builds', first.id))).retry).toBeNull();

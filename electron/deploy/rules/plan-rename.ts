@@ -89,7 +89,11 @@ export async function planRename(cluster: RuleCluster, intent: Rename): Promise<
       taskStage({ targets: intent, writes, done, onRefused: starts.length === 0 ? onRefused : undefined }),
       ...clearStages(chosen, { reasonFor: () => clearReasons.renamed(id, newName), prepare }),
     ];
+
+    // While a receiver is down, the old task can't go. A new one beside it would page twice for as long as that lasts.
+    const earlyWaits = starts.length === 0 ? [] : scriptDeliveryStages(intent, `${id} has not been renamed.`);
     return [
+      ...earlyWaits.map((stage) => ({ ...stage, isGate: true })),
       ...added.stages,
       ...silences.value,
       ...overlap,

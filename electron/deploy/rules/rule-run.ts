@@ -43,6 +43,8 @@ export interface Stage {
   readonly canForce?: boolean;
   /** True if the user may also give up the alerts that a handler has yet to send. */
   readonly canGiveUp?: boolean;
+  /** True if it comes first, and changes nothing. If it fails, its `left` says all that there is to say. */
+  readonly isGate?: boolean;
   /** Returns what has failed. */
   readonly run: (run: RuleRun) => Promise<readonly RuleFailure[]>;
 }
@@ -134,7 +136,7 @@ export async function runRuleChange(
     notes: run.notes,
     opened: run.opened,
     failures,
-    left: left(),
+    left: failed[0]?.isGate === true ? [failed[0].left] : left(),
     leftOfTask: [...undone].find(({ writesTask }) => writesTask === true)?.left,
     retry: canRetry ? run.retry : null,
     force: canRetry ? forcedIntent(run.retry, failed[0], failures) : null,
