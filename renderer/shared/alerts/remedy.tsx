@@ -36,6 +36,7 @@ function useOffer(remedy: Remedy | null | undefined): Offer | null {
       const where = member ? ` on ${member}` : '';
       showNote({ title: `Could not enable ${named(id)}${where}.`, original: message, tone: 'bad' });
     }
+    if (outcome.ok && outcome.value.left.length > 0) await changes.dismiss(id);
   };
   const leading = (label: string, open: () => void): Offer => ({
     label,

@@ -59,11 +59,13 @@ export async function changeRule(cluster: Cluster, first: RuleIntent, dialogue: 
   const done = new Set<string>();
   const undo: RuleIntent[] = [];
   let remark: string | undefined;
+  let isUnfinished = false;
 
   for (let intent: RuleIntent | null = first; intent !== null;) {
     const outcome = await attempt(cluster, intent, dialogue);
     if (outcome === null) break;
 
+    isUnfinished = outcome.left.length > 0;
     for (const { member, result } of outcome.members) if (result === 'done') done.add(member);
     if (outcome.undo !== null && outcome.undo.members.length > 0) undo.push(outcome.undo);
     remark = showNotes(outcome.notes);
@@ -76,6 +78,8 @@ export async function changeRule(cluster: Cluster, first: RuleIntent, dialogue: 
     intent = await (dialogue.askAboutRest?.(outcome) ?? askAboutRest(cluster, outcome));
   }
 
+  // Until the user has answered, the app may quit, and must then ask again.
+  if (isUnfinished) await cluster.changes.dismiss(first.id);
   return { members: [...done], isEverywhere: first.members.every((member) => done.has(member)), undo, remark };
 }
 

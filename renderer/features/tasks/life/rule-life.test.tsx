@@ -71,7 +71,17 @@ async function firingRule(scene = 'topology', answers = {}) {
     fireEvent.change(screen.getByLabelText('New name'), { target: { value: name } });
     return press('Rename');
   };
-  return { state, api: lab.host.options.api, pass: lab.pass, press, rename, askToDelete, changes, steps };
+  return {
+    unfinished: lab.unfinished,
+    state,
+    api: lab.host.options.api,
+    pass: lab.pass,
+    press,
+    rename,
+    askToDelete,
+    changes,
+    steps,
+  };
 }
 
 const question = () => document.querySelector('[role=alertdialog]').textContent;
@@ -153,13 +163,17 @@ test('promises no Clear for a handler that goes with its task, and names the but
 });
 
 test('keeps a rule whose script’s handler has refused an OK, also on a retry', async () => {
-  const { state, press, askToDelete, steps } = await ruleWithGlobal();
+  const { state, press, askToDelete, steps, unfinished } = await ruleWithGlobal();
   Object.assign(state, { alerts: [], refusals: [{ ...refusal, ...inScript }] });
   await askToDelete();
   await press('Retry');
   expect(question()).toContain('its receiver has refused an OK: status 400');
   expect(steps()).toEqual(['POST alerts']);
+
+  // If the app quits at this question, its next start asks again.
+  expect(unfinished.size).toBe(1);
   await press('Stop here');
+  expect(unfinished.size).toBe(0);
 });
 
 test('a rule with a global service is renamed by creating and deleting, so that its old name keeps no level', async () => {

@@ -45,7 +45,7 @@ async function offerUnfinished(cluster: Cluster, bridge: LabBridge): Promise<voi
     const offer = await describeFinish(cluster, retry);
     const finishes = await askToFinish(cluster.name, { title: `${title} was interrupted`, left, ...offer });
     // Whatever the answer, the host forgets the change, so that it is offered only once.
-    await bridge.request('rule.dismiss', { id });
+    await cluster.changes.dismiss(id);
     if (!finishes || retry === null) continue;
 
     const { isEverywhere, remark } = await changeRule(cluster, retry, dialogueFor(cluster, retry));
