@@ -14,8 +14,8 @@ const publish = { id: 'onward', kind: 'publish', match: '', options: { topics: [
 const levelsAt = (site, name) =>
   site.pages.filter(({ url }) => url === `http://pager/${name}`).map(({ event }) => event.level);
 
-async function openSite(count = 3) {
-  const site = await Site.open({ count, sharesTasks: true, hasGlobal: false });
+async function openSite(count = 3, sharesTasks = true) {
+  const site = await Site.open({ count, sharesTasks, hasGlobal: false });
   const api = site.client(site.names[0]);
   const send = async (request) => expect((await site.finish(api.send(request))).error).toBeUndefined();
   return { site, send };
@@ -88,6 +88,38 @@ test.for([[[]], [['paging']]])(
     expect(levelsAt(site, 'first').slice(-2)).toEqual(['CRITICAL', 'OK']);
   },
 );
+
+test('a cluster passes a moved alert on again if the old topic had its last event', async () => {
+  const { site, send } = await openSite(3, false);
+  for (const topic of ['ops', 'night']) await send(createHandler(topic, { ...publish, match: 'changed() == TRUE' }));
+  await send(createHandler('paging', post('first')));
+
+  // The members get each version one after the other, and publish every evaluation.
+  const deploy = async (topic) => {
+    const task = taskOf({ ...first, topic }, { route: 'direct' });
+    const request = replaceTask(first.id, { ...task, script: task.script.replace('.stateChangesOnly()', '') });
+    for (const name of site.names) {
+      await site.finish(site.client(name).send(request));
+      await site.pass(3_000);
+    }
+  };
+  site.fail('steady');
+  await deploy('ops');
+  await deploy('night');
+  await send(clearEvent('ops', id));
+  await site.pass(2_000);
+  expect(levelsAt(site, 'first').at(-1)).toBe('OK');
+
+  const apis = site.names.map((name) => site.client(name));
+  const { failures } = await site.finish(resendMoved(apis, [{ topic: 'ops', id }], new Set([first.id]), site));
+  await site.pass(5_000);
+  expect(failures).toEqual([]);
+  expect(levelsAt(site, 'first').slice(-2)).toEqual(['OK', 'CRITICAL']);
+
+  site.recover('steady');
+  await site.pass(5_000);
+  expect(levelsAt(site, 'first').slice(-3)).toEqual(['OK', 'CRITICAL', 'OK']);
+});
 
 test('a moved alert that an older member leaves ended behind publish is named, and not called sent', async () => {
   const { sent, failures } = await move(behindPublish, { count: 1, isOlder: true });

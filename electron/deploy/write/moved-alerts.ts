@@ -126,8 +126,8 @@ async function advance(resend: Resend): Promise<void> {
 const isHeldBack = /is sent when that ends/;
 
 /**
- * If the old topic feeds the same topic as a `publish` handler, its OK may have ended the alert there. Only a standalone
- * member can pass it on again, so the result says what to do otherwise.
+ * If the old topic feeds the same topic as a `publish` handler, its OK may have ended the alert there. An older
+ * member can't pass it on again, so the result says what to do then.
  */
 async function findEndedBehind({ api, alert }: Resend, accepted: readonly HandlerResult[]): Promise<string[]> {
   const publishers = new Set(accepted.filter(({ kind }) => kind === 'publish').map(({ handler }) => handler));
