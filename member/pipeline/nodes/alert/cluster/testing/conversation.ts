@@ -178,7 +178,7 @@ class Conversation {
       isRunning: true,
       level: levelRank(level as Level),
       time: Number(this.nsOf(time)) / 1e9,
-      interval: 10,
+      interval: rest.includes('first') ? 0 : 10,
       isWarm: !rest.includes('cold'),
       isWhole: !rest.includes('hole'),
       levelThen: levelThen === undefined ? null : levelRank(levelThen as Level),
