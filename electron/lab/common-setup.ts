@@ -61,8 +61,8 @@ async function fetchSetup({ plan, supervisor }: LabContext, member: PlannedMembe
   const definitions = await readDefinitions(clientOf(plan, member));
   if (!definitions.ok) return definitions;
 
-  const unplaced = definitions.value.tasks.filter((task) => (task.members ?? []).length === 0);
-  return ok({ ...setup, tasks: unplaced, templates: definitions.value.templates });
+  const tasksForAnyMember = definitions.value.tasks.filter((task) => (task.members ?? []).length === 0);
+  return ok({ ...setup, tasks: tasksForAnyMember, templates: definitions.value.templates });
 }
 
 function serviceSections(file: string): readonly FileSection[] {
@@ -77,35 +77,28 @@ function serviceSections(file: string): readonly FileSection[] {
 function findCommonSetup(setups: readonly Setup[]): CommonSetup {
   const differing = new Set<string>();
 
-  function agreed<T>(list: (setup: Setup) => readonly T[], name: (item: T) => string, isSame: (a: T, b: T) => boolean) {
+  /** Takes one list from each member. Returns the items that all have alike, and adds the others to `differing`. */
+  function agreed<T>(lists: readonly (readonly T[])[], nameOf: (item: T) => string, isSame: (a: T, b: T) => boolean) {
     const items: T[] = [];
 
-    for (const [key, versions] of grouped(setups.flatMap(list), name)) {
+    for (const [name, versions] of grouped(lists.flat(), nameOf)) {
       const [first] = versions;
-      const isOnAll = first !== undefined && versions.length === setups.length;
+      const isOnAll = first !== undefined && versions.length === lists.length;
       if (isOnAll && versions.every((version) => isSame(first, version))) items.push(first);
-      else differing.add(key);
+      else differing.add(name);
     }
     return items;
   }
 
-  const templates = agreed(
-    (setup) => setup.templates,
-    ({ id }) => `template ${id}`,
-    isSameDefinition,
-  );
-  const tasks = agreed(
-    (setup) => setup.tasks,
-    ({ id }) => `task ${id}`,
-    isSameDefinition,
-  );
-  const fileSections = agreed(
-    (setup) => setup.fileSections,
-    ({ section }) => `[${section}]`,
-    hasSameOptions,
-  );
-  const services = agreed((setup) => setup.services, serviceName, isDeepStrictEqual);
-  return { templates, tasks, fileSections, services, differing: [...differing] };
+  const ofEach = <Part extends keyof Setup>(part: Part) => setups.map((setup) => setup[part]);
+
+  return {
+    templates: agreed(ofEach('templates'), ({ id }) => `template ${id}`, isSameDefinition),
+    tasks: agreed(ofEach('tasks'), ({ id }) => `task ${id}`, isSameDefinition),
+    fileSections: agreed(ofEach('fileSections'), ({ section }) => `[${section}]`, hasSameOptions),
+    services: agreed(ofEach('services'), serviceName, isDeepStrictEqual),
+    differing: [...differing],
+  };
 }
 
 const hasSameOptions = (a: FileSection, b: FileSection): boolean =>

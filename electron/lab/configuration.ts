@@ -56,25 +56,24 @@ export async function checkConfig(plan: Plan, name: string, text: string): Promi
   const environment = readEnvironment(plan, member.value);
   const { problem, values, ...explained } = explainConfig(text, environment.variables);
   const warnings = [...explained.warnings, ...environment.warnings.map((message) => ({ line: null, message }))];
-  if (problem !== null) return ok({ problem, warnings: [...warnings] });
+  if (problem !== null) return ok({ problem, warnings });
 
-  for (const [path, needed] of Object.entries(lockedValues(plan, member.value))) {
-    const actual = values[path]?.text;
-    if (actual === needed) continue;
+  const locked = Object.entries(lockedValues(plan, member.value));
+  const changed = locked.find(([path, needed]) => values[path]?.text !== needed);
+  if (changed === undefined) return ok({ problem: null, warnings });
 
-    const { section = '', key = path, field } = optionAt(path) ?? {};
-    const isSecret = field?.secret === true;
-    const shown = isSecret ? '(a secret)' : actual;
-    const allowed = isSecret ? 'as it was' : needed;
-    const place = section === '' ? key : `[${section}] ${key}`;
-    const message = `${place} = ${shown}: must be ${allowed}, because the lab sets it`;
+  const [path, needed] = changed;
+  const line = tomlEntry(tomlEntries(text), path)?.line ?? null;
+  return ok({ problem: { line, message: lockedOptionText(path, values[path]?.text, needed) }, warnings });
+}
 
-    return ok({
-      problem: { line: tomlEntry(tomlEntries(text), path)?.line ?? null, message },
-      warnings: [...warnings],
-    });
-  }
-  return ok({ problem: null, warnings: [...warnings] });
+function lockedOptionText(path: string, actual: string | undefined, needed: string): string {
+  const { section = '', key = path, field } = optionAt(path) ?? {};
+  const isSecret = field?.secret === true;
+  const shown = isSecret ? '(a secret)' : actual;
+  const allowed = isSecret ? 'as it was' : needed;
+  const place = section === '' ? key : `[${section}] ${key}`;
+  return `${place} = ${shown}: must be ${allowed}, because the lab sets it`;
 }
 
 /** The command line that has the same effect as replacing the member's kapacitor.conf with `text`. */
@@ -125,12 +124,12 @@ export async function applyConfig(
 async function restart(running: RunningLab, name: string, observers: readonly string[]): Promise<Result<void, string>> {
   const { context } = running;
   // The member may already have exited on its own.
-  if (context.supervisor.info(name)?.pid !== null) await context.supervisor.stop(name, false);
-  const from = Date.now();
+  if (context.supervisor.info(name)?.pid !== null) await context.supervisor.stop(name);
+  const restartedAt = Date.now();
   const started = await running.startMember(name);
   if (!started.ok) return err(started.error.message);
 
-  const isBack = await context.store.until(() => hasRejoined(context, name, observers, from), aliveLimitMs);
+  const isBack = await context.store.until(() => hasRejoined(context, name, observers, restartedAt), aliveLimitMs);
   return isBack ? ok(undefined) : err(`the other members do not see ${name} alive`);
 }
 
@@ -147,13 +146,15 @@ function observersOf(context: LabContext, name: string): readonly string[] {
  * Whether the restarted member and each running member in `observers` see each other as alive. It is not enough that
  * the observers see it as alive, because their view may date from before the restart.
  */
-function hasRejoined(context: LabContext, name: string, observers: readonly string[], from: number): boolean {
+function hasRejoined(context: LabContext, name: string, observers: readonly string[], restartedAt: number): boolean {
   const member = memberState(context, name);
   return observers.every((observer) => {
     const other = memberState(context, observer);
     if (other?.process !== 'running') return true;
     return (
-      (member?.seenAt ?? 0) >= from && listsAsAlive(member?.views ?? [], observer) && listsAsAlive(other.views, name)
+      (member?.seenAt ?? 0) >= restartedAt &&
+      listsAsAlive(member?.views ?? [], observer) &&
+      listsAsAlive(other.views, name)
     );
   });
 }
@@ -181,10 +182,14 @@ async function copySettingsToPlan(context: LabContext): Promise<void> {
   }
 
   const [first] = ownerSettings;
-  const agreed = ownerSettings.every((other) => isDeepStrictEqual(other, first)) ? first : {};
-  const settings = sharing.size === 1 ? withTaskSharing(plan.settings, sharing.has(true)) : plan.settings;
-  const next = planSchema.safeParse({ ...plan, ...agreed, settings });
-  if (!next.success || JSON.stringify(next.data) === JSON.stringify(plan)) return;
+  const agreeOnOwners = ownerSettings.every((other) => isDeepStrictEqual(other, first));
+  const agreeOnSharing = sharing.size === 1;
+  const [sharesTasks = false] = sharing;
+
+  const settings = agreeOnSharing ? withTaskSharing(plan.settings, sharesTasks) : plan.settings;
+  const next = planSchema.safeParse({ ...plan, ...(agreeOnOwners && first), settings });
+  const hasChanged = next.success && JSON.stringify(next.data) !== JSON.stringify(plan);
+  if (!hasChanged) return;
 
   context.plan = next.data;
   await savePlan(next.data);

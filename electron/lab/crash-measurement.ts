@@ -37,14 +37,7 @@ async function measureCrash(running: RunningLab, topicName: string | undefined):
   if (topic === undefined || owner === undefined || sender === undefined)
     return failure('wrong-state', 'no topic with a handler has an owner; define a handler, then measure');
 
-  const suspectedAt = new Map<string, number>();
-  const unwatch = store.watch(({ members }) => {
-    for (const { name, views } of members) {
-      const view = views.find(({ member }) => member === owner);
-      if (view?.status === 'suspect' && !suspectedAt.has(name)) suspectedAt.set(name, view.since);
-    }
-  });
-
+  const { suspectedAt, unwatch } = watchSuspicions(context, owner);
   const crashedAt = Date.now();
   const crashed = await context.supervisor.crash(owner);
   if (!crashed.ok) return failure('wrong-state', crashed.error);
@@ -59,6 +52,7 @@ async function measureCrash(running: RunningLab, topicName: string | undefined):
   // Without a second owner, the alert waits until the first one is back.
   const deliveredAt = topic.owners.length > 1 ? await awaitDelivery(context, topic, eventAt) : undefined;
 
+  // The owner is started again before any failure is reported.
   const started = await running.startMember(owner);
   if (!started.ok) return started;
   if (!sent.ok) return failure('refused', `the test alert was not sent: ${sent.error}`);
@@ -82,6 +76,18 @@ function chooseMembers(context: LabContext, ownerIds: readonly string[]) {
   const [owner, second] = ownerIds.map((id) => context.store.state.members.find((member) => member.id === id)?.name);
   const others = runningMembers(context).filter(({ name }) => name !== owner);
   return { owner, sender: others.find(({ name }) => name === second) ?? others[0] };
+}
+
+/** Until `unwatch` is called, notes when each member first suspects the owner. */
+function watchSuspicions({ store }: LabContext, owner: string) {
+  const suspectedAt = new Map<string, number>();
+  const unwatch = store.watch(({ members }) => {
+    for (const { name, views } of members) {
+      const view = views.find(({ member }) => member === owner);
+      if (view?.status === 'suspect' && !suspectedAt.has(name)) suspectedAt.set(name, view.since);
+    }
+  });
+  return { suspectedAt, unwatch };
 }
 
 /** When each running member has declared the owner dead, or null if it hasn't yet. */

@@ -30,17 +30,8 @@ export async function formCluster({ context, watch, onJoined }: Formation): Prom
   if (context.plan.engine.kind === 'path') return formForeign(context, members, onJoined);
   if (members.length < 2) return ok(undefined);
 
-  // These are in a cluster already.
-  const founded = members.filter(({ name }) => memberState(context, name)?.clusterState === 'initialized');
-  for (const member of members) {
-    const adder = await chooseAdder(context, member, founded, founded[0] ?? members[0]);
-    if (adder === undefined || adder === member) continue;
-
-    const added = await addToCluster(context, adder, member);
-    if (!added.ok) return err(`${member.name} did not join: ${added.error}`);
-    onJoined(member.name);
-  }
-  await saveJoined(context, founded);
+  const joined = await joinMembers(context, members, onJoined);
+  if (!joined.ok) return joined;
 
   // The first reading may have begun before the last member joined.
   await watch.readNow();
@@ -52,21 +43,43 @@ export async function formCluster({ context, watch, onJoined }: Formation): Prom
     : err(`the members did not agree within ${agreeLimitMs / 1_000} s: ${disagreement(context)}`);
 }
 
+async function joinMembers(
+  context: LabContext,
+  members: readonly PlannedMember[],
+  onJoined: (name: string) => void,
+): Promise<Result<void, string>> {
+  const inCluster = members.filter(({ name }) => memberState(context, name)?.clusterState === 'initialized');
+  const founder = inCluster[0] ?? members[0];
+
+  for (const member of members) {
+    const adder = await chooseAdder(context, member, inCluster, founder);
+    if (adder === undefined || adder === member) continue;
+
+    const added = await addToCluster(context, adder, member);
+    if (!added.ok) return err(`${member.name} did not join: ${added.error}`);
+    onJoined(member.name);
+  }
+
+  await saveJoined(context, inCluster);
+  return ok(undefined);
+}
+
 /**
- * Returns the member that must add this one, or undefined if it needs no adding. `founded` are the members that are in
- * a cluster already, and `founder` adds those that are in none.
+ * The member that must add this one: the `founder` if it is in no cluster, or a peer if its address has changed.
+ * Undefined if it needs no adding.
  */
 async function chooseAdder(
   context: LabContext,
   member: PlannedMember,
-  founded: readonly PlannedMember[],
+  inCluster: readonly PlannedMember[],
   founder: PlannedMember | undefined,
 ): Promise<PlannedMember | undefined> {
   const { id, clusterId } = memberState(context, member.name) ?? {};
-  const peer = founded.find(({ name }) => memberState(context, name)?.clusterId === clusterId);
+  const peer = inCluster.find(({ name }) => memberState(context, name)?.clusterId === clusterId);
   if (peer === undefined) {
-    const staysOut = context.plan.isUnjoined === true || member.joinedAs === id;
-    return staysOut ? undefined : founder;
+    const userJoinsMembers = context.plan.isUnjoined === true;
+    const wasJoinedBefore = member.joinedAs === id;
+    return userJoinsMembers || wasJoinedBefore ? undefined : founder;
   }
 
   const cluster = await clientOf(context.plan, peer).send(getCluster(['members']), { timeoutMs: 2_000 });

@@ -141,7 +141,7 @@ describe('a lab with fake members', () => {
     await lab.replan({ members: 3, data: { kind: 'none' }, delayPerMemberMs: 700 });
     await lab.start();
     await lab.members.remove('kapacitor-2');
-    await lab.running?.data.pause(false);
+    await lab.running?.data.setPaused({ isPaused: false });
     await lab.stop();
     expect(await lab.start()).toEqual({ ok: true, value: undefined });
     expect(names()).toEqual(['kapacitor-1', 'kapacitor-3']);
@@ -291,7 +291,7 @@ describe('a lab with fake members', () => {
     await lab.start();
     expect(lab.store.state.data.hosts).toEqual([]);
     const data = lab.running?.data;
-    expect(await data?.pause(false)).toEqual({ ok: true, value: undefined });
+    expect(await data?.setPaused({ isPaused: false })).toEqual({ ok: true, value: undefined });
     expect(await lab.store.until((state) => state.data.pointsPerSecond === 42, 10_000)).toBe(true);
     await lab.store.until(() => data?.taken.some(({ taken }) => taken.length > 0) === true, 10_000);
     expect(data?.taken).toMatchObject([{ name: 'kapacitor-1' }]);
@@ -459,7 +459,7 @@ describe('a lab with fake members', () => {
     const failover = present(player.library.find('failover').value, 'the failover scenario');
     expect([player.start(failover), player.start(failover)]).toMatchObject([{ ok: true }, { ok: true }]);
     expect(lab.store.state.scenario).toMatchObject({ name: 'failover', current: 0 });
-    await player.leave(true);
+    await player.leave({ heal: true });
   });
 
   test('a port that is taken between plan and start is named, and the lab uses another one', async () => {

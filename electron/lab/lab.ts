@@ -46,7 +46,7 @@ export class Lab implements LabCore {
   private options: PlanOptions;
   /** The plan for the next start. A running lab has its plan in its context. */
   private nextPlan: Plan;
-  private run: RunningLab | null = null;
+  private currentRun: RunningLab | null = null;
   private starting: Promise<Result<void, LabError>> | null = null;
   private isCancelled = false;
   private ending: Promise<void> | null = null;
@@ -99,11 +99,11 @@ export class Lab implements LabCore {
   }
 
   get plan(): Plan {
-    return this.run?.context.plan ?? this.nextPlan;
+    return this.currentRun?.context.plan ?? this.nextPlan;
   }
 
   get running(): RunningLab | null {
-    return this.run;
+    return this.currentRun;
   }
 
   get isUp(): boolean {
@@ -112,7 +112,7 @@ export class Lab implements LabCore {
 
   /** Recomputes the plan while the lab is not running. If `freshPorts` is true, previously chosen ports are ignored. */
   async replan(options: Partial<PlanOptions>, freshPorts = false): Promise<Result<void, LabError>> {
-    if (this.run !== null || this.starting !== null) {
+    if (this.currentRun !== null || this.starting !== null) {
       return failure('wrong-state', 'the lab is running; stop it before you plan it again');
     }
 
@@ -126,7 +126,7 @@ export class Lab implements LabCore {
 
   /** Resolves once the lab is running. If startup fails, the error says which step failed. */
   async start(): Promise<Result<void, LabError>> {
-    if (this.run !== null || this.starting !== null) {
+    if (this.currentRun !== null || this.starting !== null) {
       const status = this.starting === null ? this.store.state.lab.status : 'starting';
       return failure('wrong-state', `the lab is already ${status}`);
     }
@@ -139,7 +139,7 @@ export class Lab implements LabCore {
   cancel(): Result<void, LabError> {
     if (this.starting === null) return failure('wrong-state', 'the lab is not starting');
     this.isCancelled = true;
-    this.run?.cancel();
+    this.currentRun?.cancel();
     return ok(undefined);
   }
 
@@ -151,7 +151,7 @@ export class Lab implements LabCore {
       return;
     }
 
-    const running = this.run;
+    const running = this.currentRun;
     if (running === null) return;
 
     this.ending ??= this.endRunning(running);
@@ -166,11 +166,7 @@ export class Lab implements LabCore {
     if (this.setup.home !== null) await rememberLab(this.setup.home, this.nextPlan.dir);
     this.store.change(...restoring(await this.activity.past(), this.store.state));
 
-    let result = await this.startOnce();
-    // Another program may grab a port between checking and binding it. If so, retry with a plan that avoids that port.
-    for (let retry = 0; retry < portRetries && !result.ok && result.error.code === 'port-taken'; retry++)
-      result = await this.startOnce();
-
+    const result = await this.startWithRetries();
     if (!result.ok) {
       await this.unlockFolder();
       return result;
@@ -179,6 +175,15 @@ export class Lab implements LabCore {
     // The saved plan has the settings now, and follows later changes to the members' files.
     this.options = { ...this.options, settings: undefined };
     return result;
+  }
+
+  /** Another program may take a port between its check and its use. The next attempt's plan then avoids that port. */
+  private async startWithRetries(): Promise<Result<void, LabError>> {
+    for (let retries = 0; ; retries++) {
+      const result = await this.startOnce();
+      const isPortTaken = !result.ok && result.error.code === 'port-taken';
+      if (!isPortTaken || retries === portRetries) return result;
+    }
   }
 
   private async startOnce(): Promise<Result<void, LabError>> {
@@ -197,11 +202,11 @@ export class Lab implements LabCore {
       onJournal: (line) => this.activity.journaled(line),
     });
 
-    this.run = running;
+    this.currentRun = running;
     const hasStarted = await running.bringUp();
     if (hasStarted) return ok(undefined);
 
-    this.run = null;
+    this.currentRun = null;
     const message = this.store.state.lab.error?.message;
     if (message === undefined) return failure('wrong-state', 'the start was cancelled');
     return failure(isErrorOf('port-taken', message) ? 'port-taken' : 'member-failed', message);
@@ -217,7 +222,7 @@ export class Lab implements LabCore {
     this.nextPlan = running.context.plan;
     // The plan now holds the options, and what has changed since. Applied again, they would bring removed members back.
     this.options = { name: this.options.name, dir: this.options.dir };
-    this.run = null;
+    this.currentRun = null;
     this.ending = null;
     updateLab(this, { status: 'stopped', steps: [], plan: planShown(this.nextPlan) });
     await this.unlockFolder();
@@ -241,12 +246,13 @@ export class Lab implements LabCore {
     return ok(undefined);
   }
 
+  /** Runs `work` on the running lab, and records it as the command `line`. `errorIn` finds a failure in its value. */
   async act<T>(
     line: string,
     work: (running: RunningLab) => Promise<Result<T, LabError>>,
     errorIn: (value: T) => string | null = () => null,
   ): Promise<Result<T, LabError>> {
-    const running = this.run;
+    const running = this.currentRun;
     if (running === null || !this.isUp)
       return failure('wrong-state', `the lab is ${this.store.state.lab.status}, not running`);
 

@@ -23,17 +23,8 @@ export async function addLabMember(
 ): Promise<Result<string, LabError>> {
   const { context } = running;
   const plan = { ...context.plan, members: [...context.plan.members, member] };
-
-  await setAsideOldFolder(plan, member.name);
-  const written = await writeMemberFiles(plan, member);
-  if (!written.ok) return failure('invalid-input', written.error);
-  if (setup !== null) await writeCommonOptions(plan, member, setup);
-
-  context.plan = plan;
-  await savePlan(plan);
-  running.reservePorts();
-  context.store.change({ part: 'member', value: emptyMember(member, shownUrl(plan, member.api)) });
-  showPlan(context);
+  const planned = await adoptPlan(running, plan, member, setup);
+  if (!planned.ok) return planned;
 
   const started = await running.startMember(member.name);
   if (!started.ok) return started;
@@ -51,13 +42,35 @@ export async function addLabMember(
 
   // A shared sample would bring back one that was deleted, or replace an edited one, on all members.
   const needsSamples = setup === null && !sharesTasks(plan.settings);
-  const defined = needsSamples ? await defineSamples(context, [member], false) : ok('');
+  const defined = needsSamples ? await defineSamples(context, [member], { withHandlers: false }) : ok('');
 
   // Topics may have new owners now that a member has joined.
   await running.watch.readNow();
 
   if (refused.length > 0) return failure('refused', `${member.name} joined, but refused ${refused.join('; ')}`);
   return defined.ok ? ok(member.name) : failure('refused', `${member.name} joined, but ${defined.error}`);
+}
+
+/** Writes the new member's files, and then saves and shows the plan that has it. */
+async function adoptPlan(
+  running: RunningLab,
+  plan: LabContext['plan'],
+  member: PlannedMember,
+  setup: CommonSetup | null,
+): Promise<Result<void, LabError>> {
+  const { context } = running;
+
+  await setAsideOldFolder(plan, member.name);
+  const written = await writeMemberFiles(plan, member);
+  if (!written.ok) return failure('invalid-input', written.error);
+  if (setup !== null) await writeCommonOptions(plan, member, setup);
+
+  context.plan = plan;
+  await savePlan(plan);
+  running.reservePorts();
+  context.store.change({ part: 'member', value: emptyMember(member, shownUrl(plan, member.api)) });
+  showPlan(context);
+  return ok(undefined);
 }
 
 /** Removes the member from the cluster, and stops its process. `left` is the subscription that InfluxDB still has. */
@@ -71,7 +84,7 @@ export async function removeLabMember(
   const removed = await leaveCluster(context, name);
   if (!removed.ok) return removed;
 
-  await supervisor.stop(name, false);
+  await supervisor.stop(name);
   supervisor.forget(name);
   faults.memberGone(name);
 

@@ -65,7 +65,9 @@ export async function prepareRollout(
   const { lab, connection, lastFile } = source;
   const project = readProjectRecord(lab.dir);
   if (!project.ok) return project;
-  if (project.value.dir !== null) return prepareProject(source, reached, project.value.dir, project.value.isTrusted);
+
+  const { dir, isTrusted } = project.value;
+  if (dir !== null) return prepareProject(source, reached, { dir, isTrusted });
   if (source.order.environment !== undefined) return err(`${lab.name} follows no folder, so it has no environments`);
 
   const record = await readCopy(lab.dir, connection);
@@ -75,7 +77,7 @@ export async function prepareRollout(
   if (!inLab.ok) return inLab;
 
   const { copied, logins } = record.value;
-  return prepare(source, reached, {
+  return compareWithMembers(source, reached, {
     changesFor: (members) => mergeLabChanges({ copied: groupDefinitions(copied), lab: inLab.value, members, logins }),
     async record(done, members) {
       await saveLastRollout(lastFile, describeRollout({ lab: lab.name, at: Date.now(), copied }, done, members));
@@ -88,8 +90,7 @@ export async function prepareRollout(
 async function prepareProject(
   source: Source,
   reached: readonly ReachedMember[],
-  dir: string,
-  isTrusted: boolean,
+  { dir, isTrusted }: { readonly dir: string; readonly isTrusted: boolean },
 ): Promise<Result<Prepared, string>> {
   const { lab, programs, lastFile, work, order } = source;
   const { environment = null, prunes = false, isCommand = false, isFlat = false } = order;
@@ -103,7 +104,8 @@ async function prepareProject(
   if (!check.ok) return check;
 
   // A folder from anybody must not read this computer's variables.
-  const request = isOldRollout ? { isFlat } : { variables: isTrusted ? process.env : {}, leavesUnset: true };
+  const variables = isTrusted ? process.env : {};
+  const request = isOldRollout ? { isFlat } : { variables, leavesUnset: true };
   const files = await readPlanSource({ dir, environment, prunes }, { ...request, check: check.value }, programs);
 
   // A command fails on a broken project. The window shows the problem in place of the changes.
@@ -118,11 +120,8 @@ async function prepareProject(
   const plan = await preparePlan({ ...files.value, isOldRollout }, reached, programs, work, influx);
   if (!plan.ok) return plan;
 
-  const { members, changes, alerts, routes, remarks, uncompared, extras, sideload } = plan.value;
+  const { members, changes, alerts, routes, left, sideload, warnings } = plan.value;
   const hasSilences = files.value.project.files.some(({ kind }) => kind === 'silence');
-  const windows = hasSilences ? ['A rollout leaves out the files in silences/. kapacitor-lab apply deploys them.'] : [];
-  const left = [...plan.value.left, ...sideload.left];
-  const others = extras.length === 0 ? [] : [`Only in the cluster, and left as it is: ${namesOf(extras)}.`];
 
   return ok({
     members,
@@ -137,11 +136,24 @@ async function prepareProject(
     project: {
       environments,
       problem: null,
-      left,
-      warnings: plan.value.warnings,
-      remarks: [...remarks, ...loginNotes, ...uncompared, ...sideload.unchecked, ...windows, ...others],
+      left: [...left, ...sideload.left],
+      warnings,
+      remarks: reviewRemarks(plan.value, { loginNotes, hasSilences }),
     },
   });
+}
+
+type ProjectPlan = Extract<Awaited<ReturnType<typeof preparePlan>>, { ok: true }>['value'];
+
+/** The plan's own remarks, and what a rollout leaves unchecked or untouched. */
+function reviewRemarks(
+  { remarks, uncompared, sideload, extras }: ProjectPlan,
+  { loginNotes, hasSilences }: { readonly loginNotes: readonly string[]; readonly hasSilences: boolean },
+): string[] {
+  const all = [...remarks, ...loginNotes, ...uncompared, ...sideload.unchecked];
+  if (hasSilences) all.push('A rollout leaves out the files in silences/. kapacitor-lab apply deploys them.');
+  if (extras.length > 0) all.push(`Only in the cluster, and left as it is: ${namesOf(extras)}.`);
+  return all;
 }
 
 /** Prepares a rollout that takes the last one back. The lab need not be running, and may be gone. */
@@ -163,7 +175,7 @@ export async function prepareUndo(
 
   // Only a lab that was copied from the cluster keeps a record of what it has rolled out.
   const hasRecord = existsSync(lab.dir) && !followsFolder;
-  return prepare(source, reached, {
+  return compareWithMembers(source, reached, {
     changesFor: (members) => undoChanges(last, members),
     record: async (done) => (hasRecord ? recordRollout(lab.dir, connection, done) : ok(undefined)),
   });
@@ -174,7 +186,7 @@ interface Direction {
   readonly record: (done: readonly Change[], members: readonly FetchedMember[]) => Promise<Result<void, string>>;
 }
 
-async function prepare(
+async function compareWithMembers(
   { programs, work }: Source,
   reached: readonly ReachedMember[],
   { changesFor, record }: Direction,

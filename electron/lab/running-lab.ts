@@ -125,21 +125,11 @@ export class RunningLab {
 
   /** Returns true once the lab is running. On failure, everything is stopped, and the state says which step failed. */
   async bringUp(): Promise<boolean> {
-    const { store, plan, journal } = this.context;
+    const { plan, journal } = this.context;
     const hasProfile = existsSync(labFiles.pendingProfile(plan.dir));
     journal.write({ kind: 'lab', status: 'starting' });
     this.reservePorts();
-
-    const members = plan.members.map(
-      (member) => memberState(this.context, member.name) ?? emptyMember(member, shownUrl(plan, member.api)),
-    );
-    store.change(...members.map((value) => ({ part: 'member' as const, value })));
-    updateLab(this.context, {
-      status: 'starting',
-      plan: planShown(plan),
-      steps: planSteps(plan, hasProfile),
-      error: null,
-    });
+    this.showStarting(planSteps(plan, hasProfile));
 
     const failed = await runStartupSteps(this, hasProfile);
     if (failed === null && !this.isCancelled) {
@@ -158,6 +148,16 @@ export class RunningLab {
     return false;
   }
 
+  private showStarting(steps: ReturnType<typeof planSteps>): void {
+    const { store, plan } = this.context;
+    const members = plan.members.map(
+      (member) => memberState(this.context, member.name) ?? emptyMember(member, shownUrl(plan, member.api)),
+    );
+
+    store.change(...members.map((value) => ({ part: 'member' as const, value })));
+    updateLab(this.context, { status: 'starting', plan: planShown(plan), steps, error: null });
+  }
+
   /** Cancels startup and kills the lab's processes. The current startup step ends as soon as it notices. */
   cancel(): void {
     this.isCancelled = true;
@@ -171,8 +171,8 @@ export class RunningLab {
     this.meter.close();
     this.data.end();
 
-    for (const { name } of plan.members.toReversed()) await supervisor.stop(name, false);
-    await supervisor.stop('influxd', false);
+    for (const { name } of plan.members.toReversed()) await supervisor.stop(name);
+    await supervisor.stop('influxd');
 
     this.watch.dispose();
     this.surveys?.close();
@@ -188,6 +188,11 @@ export class RunningLab {
     journal.write({ kind: 'lab', status: 'stopped' });
     journal.close();
 
+    this.showStopped();
+    await this.restoreRedundancy(plan);
+  }
+
+  private showStopped(): void {
     this.context.store.change(
       { part: 'links', value: [] },
       { part: 'faults', value: [] },
@@ -196,8 +201,10 @@ export class RunningLab {
       { part: 'processes', value: [] },
     );
     updateLab(this.context, { inbox: null });
+  }
 
-    // If a scenario has changed the redundancy, restore it. Such a change lasts only while the lab is running.
+  /** A scenario's change of the redundancy lasts only while the lab is running. */
+  private async restoreRedundancy(plan: Plan): Promise<void> {
     const { redundancy } = this.options.plan;
     if (plan.redundancy === redundancy) return;
     this.context.plan = { ...plan, redundancy };
@@ -228,7 +235,7 @@ export class RunningLab {
 
     this.reservePorts();
     for (const member of runningMembers(this.context)) {
-      await this.context.supervisor.stop(member.name, false);
+      await this.context.supervisor.stop(member.name);
       const started = await this.launch(member);
       if (!started.ok) return failure('member-failed', `${member.name} did not start: ${started.error}`);
     }
@@ -274,7 +281,7 @@ export class RunningLab {
     return this.deliveries?.after(seq) ?? { first: 0, deliveries: [] };
   }
 
-  emptyInbox(isEmpty: boolean): void {
+  setInbox({ isEmpty }: { readonly isEmpty: boolean }): void {
     if (this.deliveries === null) return;
     this.deliveries.empty(isEmpty);
     updateLab(this.context, { deliveries: this.deliveries.count });

@@ -109,7 +109,9 @@ async function updateInboxPort({ context }: RunningLab): Promise<null> {
 
 function addSamples(running: RunningLab): Promise<StepFailure | null> {
   const { context } = running;
-  return showStep(running, stepIds.samples, () => defineSamples(context, runningMembers(context), true));
+  return showStep(running, stepIds.samples, () =>
+    defineSamples(context, runningMembers(context), { withHandlers: true }),
+  );
 }
 
 async function startData(running: RunningLab): Promise<StepFailure | null> {

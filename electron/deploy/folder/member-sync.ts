@@ -30,7 +30,7 @@ export class MemberSync {
   }
 
   /** Makes the next `define` send everything again that has failed, or with `isAll` everything. */
-  forget(isAll: boolean): void {
+  forget({ isAll }: { readonly isAll: boolean }): void {
     for (const [key, { error }] of this.sent) {
       if (isAll || error !== null) this.sent.delete(key);
     }

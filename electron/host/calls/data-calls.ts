@@ -31,7 +31,7 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
     },
     'data.series': async (input) => valueOf(await lab.faults.series(input)) ?? null,
     'data.pause': async ({ paused }) => {
-      valueOf(await lab.faults.pauseData(paused));
+      valueOf(await lab.faults.pauseData({ isPaused: paused }));
       return null;
     },
     'data.influxHint': async () => {

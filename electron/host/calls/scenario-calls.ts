@@ -36,7 +36,7 @@ export function scenarioCalls(player: ScenarioPlayer): CallGroup<'scenario'> {
       return null;
     },
     'scenario.leave': async ({ heal }) => {
-      valueOf(await player.leave(heal));
+      valueOf(await player.leave({ heal }));
       return null;
     },
   };

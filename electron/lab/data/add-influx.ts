@@ -35,7 +35,7 @@ export async function addInflux(running: RunningLab): Promise<Result<void, LabEr
 
   const filled = await startAndFill(running, influx, program.value);
   if (!filled.ok) {
-    await supervisor.stop('influxd', false);
+    await supervisor.stop('influxd');
     return failure('member-failed', `influxd did not start: ${filled.error}`);
   }
 
@@ -79,7 +79,7 @@ async function findFreePorts(plan: Plan): Promise<InfluxPorts> {
   const free: number[] = [];
 
   for (let port = firstInfluxPort + portOffset(); free.length < 2; port++) {
-    const isFree = !planned.includes(port) && (await isPortFree(port, false));
+    const isFree = !planned.includes(port) && (await isPortFree({ port, udp: false }));
     if (isFree) free.push(port);
   }
 

@@ -10,7 +10,7 @@ import { defineHandlers, defineTasks, readSamples } from './samples.ts';
 export async function defineSamples(
   { plan, store, programs }: LabContext,
   members: readonly PlannedMember[],
-  withHandlers: boolean,
+  { withHandlers }: { readonly withHandlers: boolean },
 ): Promise<Result<string, string>> {
   if (store.state.exercise !== undefined) return ok('none in an exercise');
 

@@ -26,6 +26,8 @@ const pointLimit = 600;
 /** InfluxDB 3 refuses SLIMIT, so it is asked for fewer points of all series. These show whether a field is a counter. */
 const pointLimitOfAll = 10;
 
+const allMeasurements = ['/.*/'];
+
 const fieldTypes = { float: 'float', integer: 'int', string: 'string', boolean: 'bool' } as const;
 
 /** What InfluxDB keeps about itself. */
@@ -47,7 +49,7 @@ export async function recentInInflux(
   if (!sources.ok) return sources;
 
   const { version, places } = sources.value;
-  const names = measurements?.map(quoteName) ?? ['/.*/'];
+  const names = measurements?.map(quoteName) ?? allMeasurements;
   const writes: RecentWrite[] = [];
   for (const place of places) {
     const fields = await ask(fieldKeysStatement(version, place, names));
@@ -82,38 +84,51 @@ export async function storedInInflux(
 
   const { version, places } = sources.value;
   const timeFilter = ruleMeasurements === undefined ? undefined : 'time > now() - 1d';
+  const mayReadTags = tagBudget(places.length, ruleMeasurements);
   const stored: StoredMeasurement[] = [];
-  // Each place keeps a query for each of the rule's own measurements.
-  let spareQueries = ruleBudget.queries - places.length * (ruleMeasurements?.length ?? 0);
 
   for (const place of places) {
-    const fields = await ask(fieldKeysStatement(version, place, ['/.*/']));
-    if (!fields.ok) return fields;
+    const fieldKeys = await ask(fieldKeysStatement(version, place, allMeasurements));
+    if (!fieldKeys.ok) return fieldKeys;
 
-    const wanted = [];
-    for (const measurement of fields.value) {
-      const isBudgeted = ruleMeasurements !== undefined && !ruleMeasurements.includes(measurement.name);
-      if (isBudgeted) spareQueries -= 1;
-      if (!isBudgeted || spareQueries >= 0) wanted.push(measurement);
-    }
+    const withTags = fieldKeys.value.filter(({ name }) => mayReadTags(name));
+    const tagKeys = await askAll(ask, tagKeysStatements(version, place, allMeasurements, withTags, timeFilter));
+    if (!tagKeys.ok) return tagKeys;
 
-    const tagSeries = [];
-    for (const statement of tagKeysStatements(version, place, ['/.*/'], wanted, timeFilter)) {
-      const tags = await ask(statement);
-      if (!tags.ok) return tags;
-      tagSeries.push(...tags.value);
-    }
-
-    const tagsOf = tagKeysIn(version, tagSeries, fields.value);
-    for (const { name, values } of fields.value) {
-      const typed = values.map(([field, type]) => ({
-        name: String(field),
-        type: ownOf(fieldTypes, String(type)) ?? 'int',
-      }));
-      stored.push({ ...place, name, fields: typed, tags: [...(tagsOf.get(name) ?? [])] });
-    }
+    const tagsOf = tagKeysIn(version, tagKeys.value, fieldKeys.value);
+    for (const { name, values } of fieldKeys.value)
+      stored.push({ ...place, name, fields: values.map(typedField), tags: [...(tagsOf.get(name) ?? [])] });
   }
   return ok(stored);
+}
+
+/** Returns a function that says whether a measurement's tags may still be read, and counts that as one query. */
+function tagBudget(placeCount: number, ruleMeasurements?: readonly string[]): (measurement: string) => boolean {
+  if (ruleMeasurements === undefined) return () => true;
+
+  // Each place keeps a query for each of the rule's own measurements.
+  let spareQueries = ruleBudget.queries - placeCount * ruleMeasurements.length;
+
+  return (measurement) => {
+    if (ruleMeasurements.includes(measurement)) return true;
+    spareQueries -= 1;
+    return spareQueries >= 0;
+  };
+}
+
+async function askAll(ask: AskInflux, statements: readonly string[]): Promise<Result<Series, string>> {
+  const series: Series[number][] = [];
+
+  for (const statement of statements) {
+    const answer = await ask(statement);
+    if (!answer.ok) return answer;
+    series.push(...answer.value);
+  }
+  return ok(series);
+}
+
+function typedField([name, type]: readonly unknown[]): StoredMeasurement['fields'][number] {
+  return { name: String(name), type: ownOf(fieldTypes, String(type)) ?? 'int' };
 }
 
 /** In InfluxDB 1, those with a subscription. Later versions have no subscriptions, so all count that the login may see. */

@@ -88,17 +88,21 @@ export class Intake {
   #forward(writes: readonly TimedLines[], only?: readonly string[]): Outcomes {
     const members = this.#options.members();
     const influx = this.#options.influx();
+    this.#dropQueuesExcept(influx === null ? members : [influx, ...members]);
 
-    // A receiver that has gone down misses what was waiting for it.
+    const chosen = members.filter(({ name }) => only?.includes(name) ?? true);
+    const isForAll = chosen.length === members.length;
+    const receivers = influx !== null && isForAll ? [influx] : chosen;
+    return new Map(receivers.map((receiver) => [receiver.name, this.#sendAll(receiver, writes)]));
+  }
+
+  /** A receiver that has gone down misses what was waiting for it. */
+  #dropQueuesExcept(present: readonly Receiver[]): void {
     for (const [name, queue] of this.#queues) {
-      if (name === influx?.name || members.some((one) => one.name === name)) continue;
+      if (present.some((receiver) => receiver.name === name)) continue;
       queue.clear();
       this.#queues.delete(name);
     }
-
-    const chosen = members.filter(({ name }) => only?.includes(name) ?? true);
-    const receivers = influx !== null && chosen.length === members.length ? [influx] : chosen;
-    return new Map(receivers.map((receiver) => [receiver.name, this.#sendAll(receiver, writes)]));
   }
 
   async #sendAll({ name, send }: Receiver, writes: readonly TimedLines[]): Promise<Sent> {

@@ -1,5 +1,5 @@
 /** Manages the members' data source: the generator, the lab's own influxd, an existing InfluxDB, or none. */
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as delay } from 'node:timers/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { DescribedSeries } from '../../contract/lab-series.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
@@ -140,8 +140,8 @@ export class LabData {
     const value = { ...before, ...this.generator.shown, pointsPerSecond: points, lastPointAt };
     this.context.store.changeRoutinely({ part: 'data', value });
 
-    const activeRules = value.hosts.map(({ incident }) => incident).filter(isIncidentRule);
-    this.rules.follow(activeRules, at);
+    const rulesWithIncident = value.hosts.map(({ incident }) => incident).filter(isIncidentRule);
+    this.rules.follow(rulesWithIncident, at);
   }
 
   /** Begins a host's incident, or ends it with null. `note` says what the lab has changed so that its rule pages soon. */
@@ -153,7 +153,7 @@ export class LabData {
     if (prepared?.ok === false) return failure('refused', prepared.error);
 
     // A deadman misses only the hosts that it has seen.
-    if (incident === 'host_silent' && prepared?.value.hasRestarted === true) await pause((inputSeconds + 1) * 1_000);
+    if (incident === 'host_silent' && prepared?.value.hasRestarted === true) await delay((inputSeconds + 1) * 1_000);
     const begun = this.changeSampleData((generator) =>
       generator.setIncident(host, incident) ? ok(undefined) : noHost(host),
     );
@@ -171,7 +171,7 @@ export class LabData {
   /**
    * Pauses or resumes the sample data. If the lab was started without a data source, resuming turns the sample data on.
    */
-  async pause(isPaused: boolean): Promise<Result<void, LabError>> {
+  async setPaused({ isPaused }: { readonly isPaused: boolean }): Promise<Result<void, LabError>> {
     if (!isPaused && this.context.plan.data.kind === 'none') await this.turnOn();
     return this.changeSampleData((generator) => {
       generator.pause(isPaused);

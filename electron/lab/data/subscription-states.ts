@@ -68,24 +68,20 @@ function judgeDestination(
   const member = members.find(({ api }) => isSameAddress(api, destination));
   if (member !== undefined) return judgeMember(subscription, member, subscriptions);
 
-  const past = removed.find(({ api }) => isSameAddress(api, destination));
-  const problem = probes.get(destination);
+  const foreign = { member: null, isSafeToDrop: false };
+  const probeError = probes.get(destination);
+  if (probeError === undefined) return { ...foreign, state: 'receives', reason: 'Only HTTP addresses can be checked.' };
+  if (probeError === null)
+    return { ...foreign, state: 'receives', reason: 'The destination responds, but it is not a member of this lab.' };
 
-  if (problem === null || problem === undefined) {
-    const reason =
-      problem === null
-        ? 'The destination responds, but it is not a member of this lab.'
-        : 'Only HTTP addresses can be checked.';
-    return { state: 'receives', member: null, reason, isSafeToDrop: false };
+  const former = removed.find(({ api }) => isSameAddress(api, destination));
+  if (former !== undefined) {
+    const reason = `${former.name} was removed from this lab, and nothing responds at its address.`;
+    return { state: 'stale', member: former.name, reason, isSafeToDrop: true };
   }
 
-  if (past !== undefined) {
-    const reason = `${past.name} was removed from this lab, and nothing responds at its address.`;
-    return { state: 'stale', member: past.name, reason, isSafeToDrop: true };
-  }
-
-  const reason = `The destination is not a member of this lab and is not responding: ${problem}.`;
-  return { state: 'unreachable', member: null, reason, isSafeToDrop: false };
+  const reason = `The destination is not a member of this lab and is not responding: ${probeError}.`;
+  return { ...foreign, state: 'unreachable', reason };
 }
 
 /**
@@ -104,12 +100,13 @@ function judgeMember(
       other.destinations.some((destination) => isSameAddress(member.api, destination)),
   );
 
-  const needed = toMember.find(({ name }) => name === `kapacitor-${member.id ?? ''}`) ?? toMember[0];
+  const madeByMember = toMember.find(({ name }) => name === `kapacitor-${member.id ?? ''}`);
+  const needed = madeByMember ?? toMember[0];
   const { name } = member;
 
   if (needed !== subscription) {
     const reason = `${name} already gets these points through ${needed?.name ?? 'another subscription'}, so it counts each point twice.`;
-    return { state: 'duplicate', member: name, reason, isSafeToDrop: needed?.name === `kapacitor-${member.id ?? ''}` };
+    return { state: 'duplicate', member: name, reason, isSafeToDrop: madeByMember !== undefined };
   }
 
   if (member.isRunning)

@@ -35,7 +35,7 @@ export class TestIncident {
   async run(incident: Incident): Promise<IncidentResult> {
     const { running, round, situation } = this.#options;
 
-    await running.data.pause(false);
+    await running.data.setPaused({ isPaused: false });
     const raised = await running.data.incident(round.host, incident);
     if (!raised.ok) return { complaint: `No incident could be raised: ${raised.error.message}` };
     const isPaged = await this.#awaitPage();

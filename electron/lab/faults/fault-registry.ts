@@ -1,6 +1,6 @@
 /** The faults that the lab has injected, in undo order. Bookkeeping only: the callers inject and undo the faults. */
 import { linkSettings, type LinkSettings } from '../../../member/api/link-settings.ts';
-import { healthyMember, type MemberFaults } from '../../../member/api/member-faults.ts';
+import { type MemberFaults } from '../../../member/api/member-faults.ts';
 import { recordFaults, type FaultSpan } from '../../contract/fault-spans.ts';
 import type { InboxFault } from '../../contract/inbox-faults.ts';
 import { linkFaultKind, type Direction } from '../../contract/link-faults.ts';
@@ -24,7 +24,7 @@ export class FaultRegistry {
   private readonly links = new Map<string, { settings: LinkSettings; since: number }>();
   private readonly processes = new Map<string, { fault: ProcessFault; since: number }>();
   /** Wrong clocks and missing data, by their ID. */
-  private readonly members = new Map<string, ActiveFault>();
+  private readonly clockAndDataFaults = new Map<string, ActiveFault>();
   /** Every setting that each member's clock has had, oldest first. */
   private readonly clocks = new Map<string, readonly ClockSetting[]>();
   private inbox: InboxFaults = new Map();
@@ -41,7 +41,7 @@ export class FaultRegistry {
   }
 
   memberFaults(name: string): MemberFaults {
-    return memberFaultsOf([...this.members.values()], name);
+    return memberFaultsOf([...this.clockAndDataFaults.values()], name);
   }
 
   /** Does nothing if the member is already in that state. */
@@ -55,15 +55,22 @@ export class FaultRegistry {
 
   /** Like `setMember`, but adds nothing to the undo history. */
   restoreMember(name: string, change: MemberChange, at: number): void {
-    // A change is about either the data or the clock.
-    const { clockAheadMs: aheadMs, isDataCut } = { ...healthyMember, ...change };
-    const kind = 'isDataCut' in change ? 'no-data' : 'clock';
-    const id = `${kind}:${name}`;
+    if ('isDataCut' in change) this.setDataCut(name, change, at);
+    else this.setClock(name, change.clockAheadMs, at);
+  }
 
-    if (isDataCut) this.members.set(id, { id, kind, members: [name], since: at });
-    else if (aheadMs === 0) this.members.delete(id);
-    else this.members.set(id, { id, kind, members: [name], since: at, aheadMs });
-    if (kind === 'clock') this.clocks.set(name, [...(this.clocks.get(name) ?? []), { from: at, aheadMs }]);
+  private setDataCut(name: string, { isDataCut }: { readonly isDataCut: boolean }, at: number): void {
+    const id = `no-data:${name}`;
+    if (isDataCut) this.clockAndDataFaults.set(id, { id, kind: 'no-data', members: [name], since: at });
+    else this.clockAndDataFaults.delete(id);
+  }
+
+  private setClock(name: string, aheadMs: number, at: number): void {
+    const id = `clock:${name}`;
+    if (aheadMs === 0) this.clockAndDataFaults.delete(id);
+    else this.clockAndDataFaults.set(id, { id, kind: 'clock', members: [name], since: at, aheadMs });
+
+    this.clocks.set(name, [...(this.clocks.get(name) ?? []), { from: at, aheadMs }]);
   }
 
   /** The true time at which this member's clock showed `at`. */
@@ -142,7 +149,8 @@ export class FaultRegistry {
 
   memberGone(name: string): void {
     this.processHealed(name);
-    for (const [id, { members }] of this.members) if (members.includes(name)) this.members.delete(id);
+    for (const [id, { members }] of this.clockAndDataFaults)
+      if (members.includes(name)) this.clockAndDataFaults.delete(id);
     this.clocks.delete(name);
     this.undoHistory = this.undoHistory.filter((undo) => undo.kind !== 'member' || undo.name !== name);
     this.inbox = new Map([...this.inbox].filter(([member]) => member !== name));
@@ -172,7 +180,7 @@ export class FaultRegistry {
   /** Ends all faults but those of processes, which end when the process runs again. */
   clear(at: number): void {
     for (const name of this.clocks.keys()) this.restoreMember(name, { clockAheadMs: 0 }, at);
-    this.members.clear();
+    this.clockAndDataFaults.clear();
     this.links.clear();
     this.inbox = new Map();
     this.undoHistory = this.undoHistory.filter((undo) => undo.kind === 'process');
@@ -191,7 +199,7 @@ export class FaultRegistry {
 
   /** The active faults, oldest first. A fault in both directions of a link counts once. */
   active(): ActiveFault[] {
-    const faults = [...this.members.values()];
+    const faults = [...this.clockAndDataFaults.values()];
     for (const [name, { fault, since }] of this.processes)
       faults.push({ id: `${fault}:${name}`, kind: fault, members: [name], since });
 

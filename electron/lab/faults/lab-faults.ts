@@ -166,8 +166,10 @@ export class LabFaults {
     );
   }
 
-  pauseData(isPaused: boolean): Promise<Result<void, LabError>> {
-    return this.lab.act(`kapacitor-lab data ${isPaused ? 'pause' : 'resume'}`, ({ data }) => data.pause(isPaused));
+  pauseData({ isPaused }: { readonly isPaused: boolean }): Promise<Result<void, LabError>> {
+    return this.lab.act(`kapacitor-lab data ${isPaused ? 'pause' : 'resume'}`, ({ data }) =>
+      data.setPaused({ isPaused }),
+    );
   }
 
   testAlert(topic: string, name: string): Promise<Result<void, LabError>> {

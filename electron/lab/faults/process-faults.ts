@@ -12,7 +12,7 @@ export async function causeFault(
   const causes = {
     crash: () => supervisor.crash(name),
     freeze: () => supervisor.freeze(name),
-    stop: () => supervisor.stop(name, true),
+    stop: () => supervisor.stop(name, { byFault: true }),
   };
 
   const done = await causes[fault]();

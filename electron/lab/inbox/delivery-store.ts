@@ -74,7 +74,7 @@ export class DeliveryStore {
     const isCut = delivery.body.length > bodyLimit;
     const body = isCut ? delivery.body.slice(0, bodyLimit) : delivery.body;
     this.keep({ ...delivery, body, isCut, seq: this.lastSeq + 1 });
-    if (this.batchTimer === null) this.handleBatch(1);
+    if (this.batchTimer === null) this.handleBatch({ arrived: 1 });
   }
 
   after(seq: number): InboxPage {
@@ -98,7 +98,7 @@ export class DeliveryStore {
   /**
    * Handles a batch. `arrived` is its number of deliveries. Starts the next batch interval unless this batch is empty.
    */
-  private handleBatch(arrived: number): void {
+  private handleBatch({ arrived }: { readonly arrived: number }): void {
     const isFlood = arrived >= flood.deliveries;
     const isWriteOverdue = Date.now() - this.written.at >= flood.everyMs;
     if (!isFlood || isWriteOverdue) this.write();
@@ -107,7 +107,7 @@ export class DeliveryStore {
     if (arrived === 0) return;
 
     const seqBefore = this.lastSeq;
-    this.batchTimer = setTimeout(() => this.handleBatch(this.lastSeq - seqBefore), batchIntervalMs);
+    this.batchTimer = setTimeout(() => this.handleBatch({ arrived: this.lastSeq - seqBefore }), batchIntervalMs);
     this.onCount(this.count);
   }
 

@@ -67,7 +67,7 @@ export class LabInbox {
   /** Empties the inbox by hiding all deliveries so far. If `isEmpty` is false, shows them again. */
   async empty(isEmpty: boolean): Promise<Result<void, LabError>> {
     return this.lab.act(`kapacitor-lab inbox ${isEmpty ? 'empty' : 'restore'}`, (running) => {
-      running.emptyInbox(isEmpty);
+      running.setInbox({ isEmpty });
       return Promise.resolve(ok(undefined));
     });
   }

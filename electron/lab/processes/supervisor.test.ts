@@ -79,7 +79,7 @@ describe('supervisor', () => {
     const again = await supervisor.start(spec);
     expect([...both, again].map(({ ok }) => ok)).toEqual([true, true, true]);
     expect(events.filter(({ kind }) => kind === 'listening')).toHaveLength(1);
-    expect(await supervisor.stop('kapacitor-1', true)).toEqual({ ok: true, value: undefined });
+    expect(await supervisor.stop('kapacitor-1', { byFault: true })).toEqual({ ok: true, value: undefined });
     expect(states()).toEqual(['starting', 'running', 'stopped']);
     expect(supervisor.info('kapacitor-1')).toMatchObject({ pid: null, byFault: true, reason: null });
     supervisor.closeLogs();
@@ -105,7 +105,7 @@ describe('supervisor', () => {
   test('a frozen member stops as cleanly as a running one', async () => {
     await supervisor.start(await memberSpec());
     supervisor.freeze('kapacitor-1');
-    await supervisor.stop('kapacitor-1', false);
+    await supervisor.stop('kapacitor-1');
     expect(supervisor.info('kapacitor-1')).toMatchObject({ state: 'stopped', byFault: false });
   });
 
@@ -138,7 +138,7 @@ describe('supervisor', () => {
     };
     expect(await supervisor.start(spec)).toEqual({ ok: true, value: undefined });
     expect(asked).toBe(3);
-    await supervisor.stop('engine', false);
+    await supervisor.stop('engine');
     expect(supervisor.info('engine')?.state).toBe('stopped');
   });
 });
@@ -188,11 +188,11 @@ describe('ports', () => {
     const [port = 0] = await freePorts(1);
     const server = createServer().listen(port, '127.0.0.1');
     await until(() => server.listening);
-    expect(await isPortFree(port, false)).toBe(false);
-    expect(await portHolder(port, false)).toMatch(new RegExp(`\\(pid ${process.pid}\\)$`));
+    expect(await isPortFree({ port, udp: false })).toBe(false);
+    expect(await portHolder({ port, udp: false })).toMatch(new RegExp(`\\(pid ${process.pid}\\)$`));
     await new Promise((resolve) => server.close(resolve));
-    expect(await isPortFree(port, true)).toBe(true);
-    expect(await portHolder(port, true)).toBe('unknown process');
+    expect(await isPortFree({ port, udp: true })).toBe(true);
+    expect(await portHolder({ port, udp: true })).toBe('unknown process');
   });
 });
 

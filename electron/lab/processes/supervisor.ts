@@ -69,6 +69,11 @@ interface Entry {
   onGone: (() => void)[];
 }
 
+interface Exit {
+  readonly code: number | null;
+  readonly signal: NodeJS.Signals | null;
+}
+
 export class Supervisor {
   private readonly watchdog: WatchdogLink;
   private readonly emit: (event: ProcessEvent) => void;
@@ -125,13 +130,13 @@ export class Supervisor {
   }
 
   crash(name: string): Promise<Result<void, string>> {
-    return this.end(name, 'crash', (target) => platform.kill(target), stopLimitMs);
+    return this.end(name, 'crash', (target) => platform.kill(target));
   }
 
   /** Stops a process cleanly, and kills it if that takes longer than 10 s. A frozen process is thawed first. */
-  async stop(name: string, byFault: boolean): Promise<Result<void, string>> {
+  async stop(name: string, { byFault } = { byFault: false }): Promise<Result<void, string>> {
     if (this.table.get(name)?.info.state === 'frozen') this.thaw(name);
-    return this.end(name, byFault ? 'stop' : 'end', (target) => platform.stop(target), stopLimitMs);
+    return this.end(name, byFault ? 'stop' : 'end', (target) => platform.stop(target));
   }
 
   /** False as soon as the lab has begun to end the process, although it may still be running. */
@@ -238,10 +243,10 @@ export class Supervisor {
     child.on('error', (error) => {
       entry.failure ??= error.message;
       // A process without a pid never started, so there will be no exit event.
-      if (child.pid === undefined) this.markExited(entry, child, null, null);
+      if (child.pid === undefined) this.markExited(entry, child, { code: null, signal: null });
     });
 
-    child.on('exit', (code, signal) => this.afterExit(entry, child, code, signal));
+    child.on('exit', (code, signal) => this.afterExit(entry, child, { code, signal }));
     this.change(entry, { state: 'starting', pid: child.pid ?? null, reason: null, byFault: false });
     return new Promise((resolve) => {
       entry.onStarted = resolve;
@@ -287,20 +292,20 @@ export class Supervisor {
    * Waits for standard error to close, since it may still contain the reason for the exit. The wait is short, because a
    * grandchild may keep standard error open.
    */
-  private afterExit(entry: Entry, child: ChildProcess, code: number | null, signal: NodeJS.Signals | null): void {
+  private afterExit(entry: Entry, child: ChildProcess, exit: Exit): void {
     let isDone = false;
     const done = (): void => {
       if (isDone) return;
       isDone = true;
       clearTimeout(timer);
-      this.markExited(entry, child, code, signal);
+      this.markExited(entry, child, exit);
     };
 
     const timer = setTimeout(done, 300);
     child.once('close', done);
   }
 
-  private markExited(entry: Entry, child: ChildProcess, code: number | null, signal: NodeJS.Signals | null): void {
+  private markExited(entry: Entry, child: ChildProcess, exit: Exit): void {
     if (entry.child !== child) return;
 
     if (child.pid !== undefined) this.watchdog.remove(child.pid);
@@ -311,8 +316,7 @@ export class Supervisor {
       state: entry.info.state,
       expected: entry.expected,
       failure: entry.failure,
-      code,
-      signal,
+      ...exit,
       lastLines: entry.log.recent(5).map(({ text }) => text),
     });
 
@@ -322,11 +326,11 @@ export class Supervisor {
     for (const resolve of entry.onGone.splice(0)) resolve();
   }
 
+  /** Resolves once `act` has ended the process. If that takes too long, the process is killed. */
   private async end(
     name: string,
     expected: Expected,
     act: (target: platform.Target) => void,
-    limitMs: number,
   ): Promise<Result<void, string>> {
     const live = this.findInState(name, ['starting', 'running', 'frozen']);
     if (!live.ok) return live;
@@ -334,7 +338,7 @@ export class Supervisor {
     const { entry, target } = live.value;
     entry.expected = expected;
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(() => platform.kill(target), limitMs);
+      const timer = setTimeout(() => platform.kill(target), stopLimitMs);
       entry.onGone.push(() => {
         clearTimeout(timer);
         resolve();

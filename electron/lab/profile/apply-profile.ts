@@ -84,7 +84,7 @@ async function restoreState(running: RunningLab, { data, links, members }: Profi
     data.incidents.map(({ host, incident }) => running.data.incident(host, incident)),
   );
   for (const series of data.series ?? []) changes.push(running.data.startSeries(series));
-  if (data.paused) changes.push(await running.data.pause(true));
+  if (data.paused) changes.push(await running.data.setPaused({ isPaused: true }));
   for (const change of changes) if (!change.ok) return err(change.error.message);
 
   for (const { from, to, ...settings } of links) context.faults.setLinks([{ from, to }], settings, Date.now());

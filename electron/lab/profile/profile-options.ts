@@ -43,35 +43,17 @@ function portableField(path: string): Field<unknown> | null {
 }
 
 /**
- * Returns the options in `values` that differ from the defaults (`usual`). `leftOut` lists the paths of options that
+ * Returns the options in `values` that differ from those of a new lab. `leftOut` lists the paths of options that
  * can't be fully saved in a profile.
  */
 export function changedOptions(
   values: ExplainedValues,
-  usual: ExplainedValues,
+  ofNewLab: ExplainedValues,
 ): { options: Options; leftOut: string[] } {
-  const described = Object.entries(values).flatMap(([path, { text }]) => {
-    const option = optionAt(path);
-    if (option === undefined) return [];
-
-    // A new lab's values are in `usual`. They may differ from the member's own defaults.
-    const standard = tomlValue(option.field, option.field.default);
-    const isChanged = text !== (usual[path]?.text ?? standard);
-    return [{ ...option, path, text, isChanged, isDefault: text === standard }];
-  });
-
-  const changedSections = new Set(described.filter(({ isChanged }) => isChanged).map(({ section }) => section));
   const options: Options = {};
   const leftOut: string[] = [];
 
-  for (const { path, section, key, text, isChanged, isDefault } of described) {
-    // In a profile, a list section such as [[slack]] replaces the default list entirely. So if any part of the list has
-    // changed, all its elements must be saved.
-    const isInChangedList = isAlertService(section) && sections[section].repeats && changedSections.has(section);
-    const namesElement = isInChangedList && key === sections[section].elementKey;
-    const isSaved = isInChangedList ? !isDefault || namesElement : isChanged;
-    if (!isSaved) continue;
-
+  for (const { path, key, text } of optionsToSave(values, ofNewLab)) {
     if (portableField(path) === null) {
       leftOut.push(path);
       continue;
@@ -86,6 +68,28 @@ export function changedOptions(
     options[path] = z.json().parse(value);
   }
   return { options, leftOut };
+}
+
+function optionsToSave(values: ExplainedValues, ofNewLab: ExplainedValues) {
+  const described = Object.entries(values).flatMap(([path, { text }]) => {
+    const option = optionAt(path);
+    if (option === undefined) return [];
+
+    const memberDefault = tomlValue(option.field, option.field.default);
+    const isChanged = text !== (ofNewLab[path]?.text ?? memberDefault);
+    return [{ ...option, path, text, isChanged, isDefault: text === memberDefault }];
+  });
+
+  const changedSections = new Set(described.filter(({ isChanged }) => isChanged).map(({ section }) => section));
+
+  return described.filter(({ section, key, isChanged, isDefault }) => {
+    const isInChangedList = isAlertService(section) && sections[section].repeats && changedSections.has(section);
+    if (!isInChangedList) return isChanged;
+
+    // In a profile, a list such as [[slack]] replaces the default one entirely, so all its elements must be saved.
+    const namesElement = key === sections[section].elementKey;
+    return namesElement || !isDefault;
+  });
 }
 
 /** Adds a profile's options to the text of a kapacitor.conf, and checks that a member would accept the result. */

@@ -47,8 +47,8 @@ export async function saveProfile(
   if (exercise !== null && data.source === 'none')
     return failure('wrong-state', 'an exercise needs a lab with sample data');
 
-  const clusters = new Set(store.state.members.map(({ clusterId }) => clusterId)).size;
-  const isUnjoined = clusters > 1 && clusters === plan.members.length;
+  const clusterCount = new Set(store.state.members.map(({ clusterId }) => clusterId)).size;
+  const isUnjoined = clusterCount > 1 && clusterCount === plan.members.length;
   const profile: Profile = {
     profile: oldestVersion({ exercise, isUnjoined, data, hasScenarios: scenarios.length > 0 }),
     redundancy: plan.redundancy,
@@ -63,7 +63,7 @@ export async function saveProfile(
   };
 
   const notes = new Set([...members.value.notes, ...definitions.value.notes]);
-  if (clusters > 1 && !isUnjoined) notes.add('The profile joins all members into one cluster.');
+  if (clusterCount > 1 && !isUnjoined) notes.add('The profile joins all members into one cluster.');
   if (sharesTasks(plan.settings) && profile.tasks.some((task) => task.members.length < plan.members.length))
     notes.add('The members share their tasks, so the new lab has one version of each task, on all members.');
   if (scenarios.length < scenarioFiles.length) notes.add('Scenarios that can’t be read were left out.');
@@ -161,24 +161,29 @@ async function describeDefinitions(running: RunningLab): Promise<Described<'temp
   const down = running.context.plan.members.map(({ name }) => name).filter((name) => !read.has(name));
   notes.push(...down.map((name) => `${name} is down, so it gets the tasks that all running members have.`));
 
-  /** Lists each distinct definition once, with the members that have it. */
-  const withHolders = <T>(listOf: (definitions: Definitions) => readonly T[]): (T & { members: string[] })[] => {
-    const distinct: { definition: T; members: string[] }[] = [];
-    for (const [name, definitions] of read) {
-      for (const definition of listOf(definitions)) {
-        const same = distinct.find((other) => isDeepStrictEqual(other.definition, definition));
-        if (same === undefined) distinct.push({ definition, members: [name] });
-        else same.members.push(name);
-      }
-    }
-
-    return distinct.map(({ definition, members }) => ({
-      ...definition,
-      members: members.length === read.size ? [...members, ...down].toSorted() : members,
-    }));
-  };
-
-  const templates = withHolders((definitions) => definitions.templates);
-  const tasks = withHolders((definitions) => definitions.tasks);
+  const templates = withHolders(read, down, (definitions) => definitions.templates);
+  const tasks = withHolders(read, down, (definitions) => definitions.tasks);
   return ok({ part: { templates, tasks, handlers: [...first.handlers] }, notes });
+}
+
+/** Lists each distinct definition once, with the members that have it. Those that are `down` get what all others have. */
+function withHolders<T>(
+  byMember: ReadonlyMap<string, Definitions>,
+  down: readonly string[],
+  listOf: (definitions: Definitions) => readonly T[],
+): (T & { members: string[] })[] {
+  const distinct: { definition: T; members: string[] }[] = [];
+
+  for (const [name, definitions] of byMember) {
+    for (const definition of listOf(definitions)) {
+      const same = distinct.find((other) => isDeepStrictEqual(other.definition, definition));
+      if (same === undefined) distinct.push({ definition, members: [name] });
+      else same.members.push(name);
+    }
+  }
+
+  return distinct.map(({ definition, members }) => {
+    const isOnAll = members.length === byMember.size;
+    return { ...definition, members: isOnAll ? [...members, ...down].toSorted() : members };
+  });
 }

@@ -35,11 +35,14 @@ const nothingSeen: { readonly stamp: Result<string, string> | null; readonly mem
   members: '',
 };
 
+const isAway = (process: string): boolean => process !== 'running';
+
 export class LabProject {
   private readonly lab: LabCore;
   private readonly reader: ProjectReader;
   private readonly listeners = new Set<(state: ProjectState | null) => void>();
-  private readonly members = new Map<string, MemberSync>();
+  /** What each member has got of the project. */
+  private readonly syncs = new Map<string, MemberSync>();
   private record = noProject;
   private files: readonly ProjectFile[] = [];
   private ignored: readonly IgnoredFile[] = [];
@@ -109,7 +112,7 @@ export class LabProject {
       if (!read.ok) return failure('not-found', read.error);
     }
 
-    const refusal = this.awayRefusal(isSame, isTrusted);
+    const refusal = this.refusalToSwitch({ isSame, isTrusted });
     if (refusal !== null) return refusal;
 
     if (!isSame) {
@@ -117,7 +120,7 @@ export class LabProject {
       if (!removed.ok) return removed;
     }
 
-    const sandboxed = await updateSandbox(running, isTrusted);
+    const sandboxed = await (isTrusted ? liftSandbox(running) : enterSandbox(running));
     if (environment !== this.record.environment) this.seen = nothingSeen;
     if (sandboxed.ok) await this.saveRecord({ dir, isTrusted, isFollowed: true, environment });
     return sandboxed;
@@ -126,11 +129,11 @@ export class LabProject {
   /** Removes the project's definitions from the members. Its files stay. */
   close(): Promise<Done> {
     return this.change(['project', '--close'], async (running) => {
-      const refusal = this.refusalIfAway(() => true);
+      const refusal = this.refusalIf(isAway);
       if (refusal !== null) return refusal;
 
       const removed = await this.removeAll();
-      return removed.ok ? updateSandbox(running, true) : removed;
+      return removed.ok ? liftSandbox(running) : removed;
     });
   }
 
@@ -142,7 +145,7 @@ export class LabProject {
   /** Reads the folder now, and sends again what has failed. With `isAll`, it compares every file with every member. */
   async refresh(isAll = false): Promise<void> {
     await this.queue.run(() => {
-      for (const member of this.members.values()) member.forget(isAll);
+      for (const member of this.syncs.values()) member.forget({ isAll });
       this.seen = { ...this.seen, members: '' };
       return this.poll();
     });
@@ -161,18 +164,25 @@ export class LabProject {
     return done;
   }
 
-  /**
-   * A member that is down catches up when it returns. But a frozen one would not learn in time that alerts now go to
-   * the inbox, and no member may keep the tasks of an untrusted folder once they don't.
-   */
-  private awayRefusal(isSame: boolean, isTrusted: boolean): Done | null {
+  /** A member that is away usually catches up when it returns. In two cases, that would be too late. */
+  private refusalToSwitch({
+    isSame,
+    isTrusted,
+  }: {
+    readonly isSame: boolean;
+    readonly isTrusted: boolean;
+  }): Done | null {
+    // No member may keep the tasks of an untrusted folder once alerts no longer go to the inbox.
     const leavesUntrusted = !isSame && isTrusted && this.record.dir !== null && !this.record.isTrusted;
+    if (leavesUntrusted) return this.refusalIf(isAway);
+
+    // A frozen member would not learn in time that alerts now go to the inbox.
     const entersSandbox = !isTrusted && !this.lab.plan.isSandboxed;
-    return this.refusalIfAway((process) => leavesUntrusted || (entersSandbox && process === 'frozen'));
+    return entersSandbox ? this.refusalIf((process) => process === 'frozen') : null;
   }
 
-  private refusalIfAway(matters: (process: string) => boolean): Done | null {
-    const away = this.lab.store.state.members.find(({ process }) => process !== 'running' && matters(process));
+  private refusalIf(isInTheWay: (process: string) => boolean): Done | null {
+    const away = this.lab.store.state.members.find(({ process }) => isInTheWay(process));
     if (away === undefined) return null;
     return failure('wrong-state', `${away.name} is ${away.process}; kapacitor-lab fault heal brings it back`);
   }
@@ -208,13 +218,16 @@ export class LabProject {
       void this.queue.run(() => this.poll()).finally(() => (isPolling = false));
     }, pollIntervalMs).unref();
 
-    void this.queue.run(async () => {
-      const saved = readProjectRecord(this.lab.plan.dir);
-      if (!saved.ok) this.lab.running?.context.journal.write({ kind: 'trouble', message: saved.error });
-      this.record = saved.ok ? saved.value : noProject;
-      this.members.clear();
-      this.seen = nothingSeen;
-    });
+    void this.queue.run(async () => this.loadRecord());
+  }
+
+  private loadRecord(): void {
+    const saved = readProjectRecord(this.lab.plan.dir);
+    if (!saved.ok) this.lab.running?.context.journal.write({ kind: 'trouble', message: saved.error });
+
+    this.record = saved.ok ? saved.value : noProject;
+    this.syncs.clear();
+    this.seen = nothingSeen;
   }
 
   /** Sends the project to the members, if the folder or the members' processes have changed since the last poll. */
@@ -238,11 +251,12 @@ export class LabProject {
     this.seen = { stamp, members };
 
     // What failed while a member was away may work now.
-    if (haveMembersChanged) for (const member of this.members.values()) member.forget(false);
+    if (haveMembersChanged) for (const member of this.syncs.values()) member.forget({ isAll: false });
 
-    this.isBusy = this.record.isFollowed && this.problem === null;
+    const maySend = this.record.isFollowed && this.problem === null;
+    this.isBusy = maySend;
     this.notifyListeners();
-    if (!this.isBusy) return;
+    if (!maySend) return;
 
     await this.send().catch((error: unknown) => (this.problem = errorText(error)));
     this.isBusy = false;
@@ -275,8 +289,8 @@ export class LabProject {
   private syncOf(name: string): MemberSync {
     // A member that was removed and added again has the same name, but a new ID and no tasks.
     const key = `${name} ${this.lab.store.state.members.find((member) => member.name === name)?.id ?? ''}`;
-    const sync = this.members.get(key) ?? new MemberSync();
-    this.members.set(key, sync);
+    const sync = this.syncs.get(key) ?? new MemberSync();
+    this.syncs.set(key, sync);
     return sync;
   }
 
@@ -313,15 +327,15 @@ export class LabProject {
   }
 }
 
-/** Sends all alerts to the inbox while an untrusted folder is open. A lab with copied tasks stays that way. */
-async function updateSandbox(running: RunningLab, isTrusted: boolean): Promise<Done> {
-  const { engine, isSandboxed, isSandboxLiftable } = running.context.plan;
+/** Sends alerts to their receivers again, unless the lab has copied tasks. */
+async function liftSandbox(running: RunningLab): Promise<Done> {
+  if (running.context.plan.isSandboxLiftable !== true) return ok(undefined);
+  return running.redirectAlerts({ isSandboxed: false, isSandboxLiftable: false });
+}
 
-  if (isTrusted) {
-    if (isSandboxLiftable !== true) return ok(undefined);
-    return running.redirectAlerts({ isSandboxed: false, isSandboxLiftable: false });
-  }
-
+/** Sends all alerts to the inbox, for as long as an untrusted folder is open. */
+async function enterSandbox(running: RunningLab): Promise<Done> {
+  const { engine, isSandboxed } = running.context.plan;
   if (engine.kind === 'path')
     return failure(
       'refused',

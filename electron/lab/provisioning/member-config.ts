@@ -63,8 +63,11 @@ export function configToStartWith(
   const generatedBefore = before === null || old === undefined ? generated : memberConfig(before, old);
   const planned = generatedBefore.ok ? tomlChanges(generatedBefore.value, generated.value) : [];
   const text = planned.reduce(withTomlChange, file);
-  if (plan.engine.kind === 'path') return ok(text);
+  return plan.engine.kind === 'path' ? ok(text) : withLockedValues(text, plan, member);
+}
 
+/** Puts back the options that the lab must control. Fails if the member would refuse the text. */
+function withLockedValues(text: string, plan: Plan, member: PlannedMember): Result<string, string> {
   const explained = explainConfig(text, {});
   if (explained.problem !== null)
     return err(

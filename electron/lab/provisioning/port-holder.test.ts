@@ -9,6 +9,10 @@ test('on Windows, a port belongs to the program that listens on it, not to its c
     '  TCP    [::]:9092         [::]:0            ABHÖREN       22',
     '  UDP    0.0.0.0:9090      *:*                             33',
   ].join('\r\n');
-  const found = [netstatPid(output, 9092, false), netstatPid(output, 9090, true), netstatPid(output, 9090, false)];
+  const found = [
+    netstatPid(output, { port: 9092, udp: false }),
+    netstatPid(output, { port: 9090, udp: true }),
+    netstatPid(output, { port: 9090, udp: false }),
+  ];
   expect(found).toEqual(['22', '33', undefined]);
 });

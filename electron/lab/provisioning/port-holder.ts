@@ -7,13 +7,18 @@ import { readFile, readdir, readlink } from 'node:fs/promises';
 
 const unknownHolder = 'unknown process';
 
+export interface Port {
+  readonly port: number;
+  readonly udp: boolean;
+}
+
 /** Describes the process that is using the port, for example `kafka (pid 2114)` or `unknown process`. */
-export async function portHolder(port: number, udp: boolean): Promise<string> {
-  const holder = await findHolder(port, udp);
+export async function portHolder({ port, udp }: Port): Promise<string> {
+  const holder = await findHolder({ port, udp });
   return holder === null ? unknownHolder : `${holder.name} (pid ${holder.pid})`;
 }
 
-function findHolder(port: number, udp: boolean): Promise<Holder | null> {
+function findHolder({ port, udp }: Port): Promise<Holder | null> {
   if (process.platform === 'linux') return fromProc(port, udp);
   if (process.platform === 'win32') return fromNetstat(port, udp);
   return fromLsof(port, udp);
@@ -90,7 +95,7 @@ async function fromLsof(port: number, udp: boolean): Promise<Holder | null> {
  * The process that has bound the port, from the output of `netstat -ano`. The names of states are translated, so a
  * listening socket is recognized by its remote port, which is 0.
  */
-export function netstatPid(output: string, port: number, udp: boolean): string | undefined {
+export function netstatPid(output: string, { port, udp }: Port): string | undefined {
   const rows = output.split('\n').map((line) => line.trim().split(/\s+/));
   const isBound = ([protocol, local = '', remote = '']: readonly string[]): boolean =>
     local.endsWith(`:${port}`) && (protocol === 'UDP' ? udp : remote.endsWith(':0'));
@@ -103,7 +108,7 @@ export function netstat(): Promise<string> {
 }
 
 async function fromNetstat(port: number, udp: boolean): Promise<Holder | null> {
-  const pid = netstatPid(await netstat(), port, udp);
+  const pid = netstatPid(await netstat(), { port, udp });
   if (pid === undefined) return null;
   const tasks = await run('tasklist', ['/FI', `PID eq ${pid}`, '/FO', 'CSV', '/NH']);
   return { pid: Number(pid), name: /^"([^"]+)"/.exec(tasks.trim())?.[1] ?? 'process' };

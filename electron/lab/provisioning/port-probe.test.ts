@@ -16,12 +16,12 @@ test.each(['darwin', 'win32'] as const)('on %s, a port that answers is in use al
   const [port = 0] = await freePorts(1);
   const server = createServer((socket) => socket.destroy());
   await once(server.listen(port, '127.0.0.1'), 'listening');
-  expect(await isPortFree(port, false, lenient(os))).toBe(false);
+  expect(await isPortFree({ port, udp: false }, lenient(os))).toBe(false);
   await once(server.close(), 'close');
-  expect(await isPortFree(port, true, lenient(os))).toBe(true);
+  expect(await isPortFree({ port, udp: true }, lenient(os))).toBe(true);
 });
 
 test('on Windows, a UDP port that the system lists is in use although it can be bound', async () => {
   const [port = 0] = await freePorts(1);
-  expect(await isPortFree(port, true, lenient('win32', `  UDP    0.0.0.0:${port}    *:*    7`))).toBe(false);
+  expect(await isPortFree({ port, udp: true }, lenient('win32', `  UDP    0.0.0.0:${port}    *:*    7`))).toBe(false);
 });

@@ -6,12 +6,12 @@ import { type Result } from '../../../member/base/result.ts';
 import { labFiles } from '../storage/lab-files.ts';
 import { addMember, makePlan, portsOf, withoutPorts, type Plan, type PlannedMember, type PlanOptions } from './plan.ts';
 import { reservedPorts, savedPorts } from './port-registry.ts';
-import { netstat, netstatPid, portHolder } from './port-holder.ts';
+import { netstat, netstatPid, portHolder, type Port } from './port-holder.ts';
 import { portOffset } from './port-offset.ts';
 import { freshSecret } from '../access/secret.ts';
 
 /** Whether this port is free on 127.0.0.1. A port that is bound on all addresses counts as in use. */
-export async function isPortFree(port: number, udp: boolean, system = thisSystem()): Promise<boolean> {
+export async function isPortFree({ port, udp }: Port, system = thisSystem()): Promise<boolean> {
   if (!(await system.canListen(port))) return false;
   if (udp && !(await system.canBind(port))) return false;
   if (system.platform === 'linux') return true;
@@ -22,7 +22,7 @@ export async function isPortFree(port: number, udp: boolean, system = thisSystem
 
   // Only Windows allows the same for UDP.
   if (!udp || system.platform !== 'win32') return true;
-  return netstatPid(await system.sockets(), port, true) === undefined;
+  return netstatPid(await system.sockets(), { port, udp: true }) === undefined;
 }
 
 /** Listing the sockets starts a program, so the ports of one plan share one list. */
@@ -98,7 +98,7 @@ export async function memberOnFreePorts(plan: Plan): Promise<Result<{ plan: Plan
   );
 }
 
-type Ports = readonly { readonly port: number; readonly udp: boolean }[];
+type Ports = readonly Port[];
 
 /** Calls `plan` with the ports that are known to be taken, until all those that its result wants are free. */
 async function planUntilFree<T>(
@@ -111,22 +111,23 @@ async function planUntilFree<T>(
   const checked = new Set(taken.keys());
   const system = thisSystem();
 
-  // Also adds the ports that are not free to `taken`.
-  const areFree = async (ports: Ports): Promise<boolean> => {
-    let isAllFree = true;
+  const checkPorts = async (ports: Ports): Promise<void> => {
     for (const { port, udp } of ports) {
       if (checked.has(port)) continue;
+
       checked.add(port);
-      if (await isPortFree(port, udp, system)) continue;
-      isAllFree = false;
-      taken.set(port, await portHolder(port, udp));
+      const isFree = await isPortFree({ port, udp }, system);
+      if (!isFree) taken.set(port, await portHolder({ port, udp }));
     }
-    return isAllFree;
   };
 
-  await areFree(savedPlanPorts);
+  await checkPorts(savedPlanPorts);
   for (;;) {
     const made = plan(taken);
-    if (!made.ok || (await areFree(wanted(made.value)))) return made;
+    if (!made.ok) return made;
+
+    const takenBefore = taken.size;
+    await checkPorts(wanted(made.value));
+    if (taken.size === takenBefore) return made;
   }
 }

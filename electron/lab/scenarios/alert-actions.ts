@@ -31,6 +31,8 @@ import { silenceCommand } from './silence-command.ts';
 
 type Silence = Extract<ScenarioItem, { silence: unknown }>['silence'];
 type Group = Extract<ScenarioItem, { group: unknown }>['group'];
+type TaskBefore = 'enabled' | 'disabled' | 'missing';
+type TopicBefore = 'present' | 'missing';
 
 /** The ID of the handlers that a scenario adds, and the author of its silences. */
 const lessonId = 'lesson';
@@ -46,24 +48,25 @@ function resultForAudience(result: HandlerResult): string {
 
 export class AlertActions {
   private readonly lab: Lab;
-  /** Whether each task was enabled before the scenario changed it. Null if the scenario has defined it. */
-  private readonly tasks = new Map<string, boolean | null>();
-  /** The topics that have got a handler, and whether each existed before. */
-  private readonly topics = new Map<string, boolean>();
+  /** The tasks that the scenario has changed, each with its earlier state. */
+  private readonly tasksBefore = new Map<string, TaskBefore>();
+  /** The topics that have got a handler, each with its earlier state. */
+  private readonly topicsBefore = new Map<string, TopicBefore>();
   /** The user's silences that the scenario has ended. */
-  private readonly suspended: SilenceView[] = [];
+  private readonly endedUserSilences: SilenceView[] = [];
 
   constructor(lab: Lab) {
     this.lab = lab;
   }
 
-  switchTask(task: string, isEnabled: boolean): Done<void> {
+  switchTask(task: string, { isEnabled }: { readonly isEnabled: boolean }): Done<void> {
     const status = isEnabled ? 'enabled' : 'disabled';
     const command = `kapacitor ${isEnabled ? 'enable' : 'disable'} ${shellWord(task)}`;
     return this.onEachMember(async (name) => {
       const existing = await this.read(name, getTask(task, ['status']));
       if (!existing.ok) return existing;
-      if (!this.tasks.has(task)) this.tasks.set(task, existing.value.status === 'enabled');
+      if (!this.tasksBefore.has(task))
+        this.tasksBefore.set(task, existing.value.status === 'enabled' ? 'enabled' : 'disabled');
       return existing.value.status === status ? existing : this.change(name, updateTask(task, { status }), command);
     });
   }
@@ -80,10 +83,10 @@ export class AlertActions {
       const isMissing = existing.ok && existing.value.status === 404;
       if (!isMissing) return existing;
 
-      if (!this.tasks.has(task)) this.tasks.set(task, null);
+      if (!this.tasksBefore.has(task)) this.tasksBefore.set(task, 'missing');
       return this.change(name, createTask(body), `kapacitor define ${task} -tick ${folder}/${task}.tick`);
     });
-    return defined.ok ? this.switchTask(task, true) : defined;
+    return defined.ok ? this.switchTask(task, { isEnabled: true }) : defined;
   }
 
   /** Gives the topic a handler that sends to the inbox, unless it has handlers. */
@@ -122,7 +125,7 @@ export class AlertActions {
     for (const silence of ended) {
       const done = await this.change(name, endSilence(silence.id), `kapacitor silence end ${silence.id}`);
       if (!done.ok) return done;
-      if (silence.author !== lessonId) this.suspended.push(silence);
+      if (silence.author !== lessonId) this.endedUserSilences.push(silence);
     }
     return ended.length === 0 ? ok(undefined) : this.awaitSilences((stillActive) => !stillActive.some(shouldEnd));
   }
@@ -133,12 +136,12 @@ export class AlertActions {
 
   /** If this scenario follows one that was not left, it must restore the silences that the earlier one has ended. */
   takeOverSilences(earlier: AlertActions): void {
-    this.suspended.push(...earlier.suspended.splice(0));
+    this.endedUserSilences.push(...earlier.endedUserSilences.splice(0));
   }
 
   /** Makes the user's silences again, unless their time is over. */
   async restoreSilences(): Done<void> {
-    const due = this.suspended.splice(0).filter(({ end }) => end === null || Date.parse(end) > Date.now());
+    const due = this.endedUserSilences.splice(0).filter(({ end }) => end === null || Date.parse(end) > Date.now());
     const revived = due.length === 0 ? ok(undefined) : await this.ensureRunningMember();
     if (!revived.ok) return revived;
 
@@ -171,15 +174,16 @@ export class AlertActions {
   /** Takes back the scenario's tasks, groups and silences. */
   putBack(): Done<void> {
     const steps: (() => Done)[] = [];
-    for (const [task, wasEnabled] of this.tasks) steps.push(() => this.restoreTask(task, wasEnabled));
-    for (const [topic, existed] of [...this.topics].toReversed()) steps.push(() => this.removeHandler(topic, existed));
+    for (const [task, before] of this.tasksBefore) steps.push(() => this.restoreTask(task, before));
+    for (const [topic, before] of [...this.topicsBefore].toReversed())
+      steps.push(() => this.removeHandler(topic, before));
     steps.push(() => this.endOwnSilences());
 
     return inOrder(steps);
   }
 
-  private restoreTask(task: string, wasEnabled: boolean | null): Done {
-    if (wasEnabled !== null) return this.switchTask(task, wasEnabled);
+  private restoreTask(task: string, before: TaskBefore): Done {
+    if (before !== 'missing') return this.switchTask(task, { isEnabled: before === 'enabled' });
     return this.onEachMember((name) => this.change(name, deleteTask(task), `kapacitor delete tasks ${task}`));
   }
 
@@ -206,7 +210,7 @@ export class AlertActions {
     if (!existing.ok) return existing;
 
     const topicExists = this.lab.store.state.topics.some((listed) => listed.topic === topic);
-    if (!this.topics.has(topic)) this.topics.set(topic, topicExists);
+    if (!this.topicsBefore.has(topic)) this.topicsBefore.set(topic, topicExists ? 'present' : 'missing');
     const handler = { id: lessonId, kind, options, match: '' };
     const request =
       existing.value.status === 200 ? replaceHandler(topic, lessonId, handler) : createHandler(topic, handler);
@@ -214,14 +218,14 @@ export class AlertActions {
   }
 
   /** A topic that the scenario has made goes too, so that none of its alerts is left open. */
-  private removeHandler(topic: string, keepsTopic: boolean): Done<void> {
+  private removeHandler(topic: string, before: TopicBefore): Done<void> {
     const [name] = this.running;
     const remove = (request: ChangeRequest, what: string): Done =>
       this.change(name, request, `kapacitor delete ${what}`);
 
     return inOrder([
       () => remove(deleteHandler(topic, lessonId), `topic-handlers ${shellWord(topic)} ${lessonId}`),
-      async () => (keepsTopic ? ok(undefined) : remove(deleteTopic(topic), `topics ${shellWord(topic)}`)),
+      async () => (before === 'present' ? ok(undefined) : remove(deleteTopic(topic), `topics ${shellWord(topic)}`)),
     ]);
   }
 

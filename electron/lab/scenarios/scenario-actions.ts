@@ -74,7 +74,8 @@ export class ScenarioActions {
     if ('notify' in action) return alerts.notify(action.notify);
     if ('group' in action) return alerts.group(action.group);
     if ('explain' in action) return alerts.explain(action.explain);
-    return 'enable' in action ? alerts.switchTask(action.enable, true) : alerts.switchTask(action.disable, false);
+    if ('enable' in action) return alerts.switchTask(action.enable, { isEnabled: true });
+    return alerts.switchTask(action.disable, { isEnabled: false });
   }
 
   /** Restores the lab to how it was before the scenario, and heals all faults. */
@@ -186,7 +187,7 @@ export class ScenarioActions {
   }
 
   private resumeData(): Done {
-    return isPaused(this.lab.store.state.data) ? this.lab.faults.pauseData(false) : nothingToDo;
+    return isPaused(this.lab.store.state.data) ? this.lab.faults.pauseData({ isPaused: false }) : nothingToDo;
   }
 
   private healMembers(kind: ActiveFault['kind'], change: MemberChange): Done {

@@ -105,7 +105,7 @@ function alertUnmet(condition: AlertCondition, world: World): string | null {
       return done.includes(condition.did) ? null : `${name} did ${done.join(', ') || 'nothing'}`;
     }
     case 'delivered':
-      return whyNotDelivered(condition, twins, world, obstacle);
+      return whyWrongSenders(condition, twins, world, obstacle) ?? whyWrongTime(condition, twins, world);
     case 'settled': {
       const sent = twins.filter(({ outcome }) => outcome !== 'unchanged' || fate === 'unneeded');
       return sent.map((record) => whyNotSettled(record, world.state.members)).find((reason) => reason !== null) ?? null;
@@ -122,7 +122,7 @@ function whyNotAtLevel(condition: Extract<Condition, { is: 'level' }>, state: Ho
 
   const account = accountOf(state, newest);
   if (account.fate === 'waiting' && !newest.inline) return obstacleOf(state, account);
-  if (condition.by === undefined) return null;
+  if (condition.by !== 'everyone') return null;
 
   for (const { name } of members.filter(({ process }) => process === 'running')) {
     const last = ofEvent.find(({ deliveries }) => deliveries.some(({ member }) => member === name));
@@ -153,20 +153,26 @@ function whyNotCalm({ state, topic, now }: World): string | null {
   const unseen = running.map(({ name }) => whyNotSeenAs(name, 'alive', state));
   const unsent = eventAccounts(state)
     .filter(({ alert }) => alert.topic === topic)
-    .map((account) => {
-      const { alert, fate, sentAt } = account;
-      if (fate === 'waiting') return `${alert.event} waits, because ${obstacleOf(state, account)}`;
-      if (sentAt === null || now - sentAt >= spreadLimitMs) return null;
-
-      // A member that has just started may compute an OK later. If the sender has crashed by then, it is sent again (rule D31).
-      const behind = running.find(
-        ({ name }) => !alert.steps.some(({ member, did }) => member === name && did === 'published'),
-      );
-      return behind === undefined
-        ? whyNotSettled(alert, running)
-        : `${behind.name} has not published ${alert.event} yet`;
-    });
+    .map((account) => whyUnderWay(account, running, { state, now }));
   return [...unseen, ...unsent].find((reason) => reason !== null) ?? null;
+}
+
+/** Null once the alert has been sent, and the running members have had their time to hear of it. */
+function whyUnderWay(
+  account: AlertAccount,
+  running: readonly LabMember[],
+  { state, now }: Pick<World, 'state' | 'now'>,
+): string | null {
+  const { alert, fate, sentAt } = account;
+  if (fate === 'waiting') return `${alert.event} waits, because ${obstacleOf(state, account)}`;
+
+  const isJustSent = sentAt !== null && now - sentAt < spreadLimitMs;
+  if (!isJustSent) return null;
+
+  // A member that has just started may compute an OK later. If the sender has crashed by then, it is sent again (rule D31).
+  const hasPublished = (name: string) => alert.steps.some(({ member, did }) => member === name && did === 'published');
+  const behind = running.find(({ name }) => !hasPublished(name));
+  return behind === undefined ? whyNotSettled(alert, running) : `${behind.name} has not published ${alert.event} yet`;
 }
 
 function viewOf(observer: LabMember, name: string): string {
@@ -218,10 +224,12 @@ export function newestAccount(
   return needed ?? (other === undefined ? undefined : accountOf(state, other));
 }
 
-function whyNotDelivered(
-  { by, notBefore, notAfter }: Extract<Condition, { is: 'delivered' }>,
+type DeliveredCondition = Extract<Condition, { is: 'delivered' }>;
+
+function whyWrongSenders(
+  { by }: DeliveredCondition,
   records: readonly AlertRecord[],
-  { state, names, sleptMs = 0 }: World,
+  { state, names }: World,
   obstacle: string,
 ): string | null {
   const running = state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
@@ -238,12 +246,18 @@ function whyNotDelivered(
     by === 'one' ? members.length === 1 : JSON.stringify(members.toSorted()) === JSON.stringify(wanted.toSorted());
   const senders = sendersByPath.find((members) => !isWanted(members)) ?? sendersByPath[0] ?? [];
 
-  if (!isWanted(senders)) {
-    if (senders.length === 0) return obstacle || 'the inbox has not got it';
-    const times = senders.length === 1 ? 'once' : `${senders.length} times`;
-    return `it was delivered ${times}, by ${senders.join(' and ')}`;
-  }
+  if (isWanted(senders)) return null;
+  if (senders.length === 0) return obstacle || 'the inbox has not got it';
 
+  const times = senders.length === 1 ? 'once' : `${senders.length} times`;
+  return `it was delivered ${times}, by ${senders.join(' and ')}`;
+}
+
+function whyWrongTime(
+  { notBefore, notAfter }: DeliveredCondition,
+  records: readonly AlertRecord[],
+  { sleptMs = 0 }: World,
+): string | null {
   const latencyMs = records.find(({ deliveries }) => deliveries.length > 0)?.latencyMs ?? null;
   if (latencyMs === null) return null;
   if (notBefore !== undefined && latencyMs < notBefore) return `it came after only ${preciseText(latencyMs)}`;

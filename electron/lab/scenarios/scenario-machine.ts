@@ -187,7 +187,9 @@ function acted(machine: ScenarioMachine, error: string | null, moment: Moment): 
 /** Advances to the next step. This is allowed even if the current step has failed. */
 function next(machine: ScenarioMachine, moment: Moment): Played {
   const { phase, step, scenario, end } = machine;
-  if ((phase !== 'fulfilled' && phase !== 'failed') || step + 1 >= scenario.steps.length) return withoutAction(machine);
+  const isStepOver = phase === 'fulfilled' || phase === 'failed';
+  const isLastStep = step + 1 >= scenario.steps.length;
+  if (!isStepOver || isLastStep) return withoutAction(machine);
 
   const now = { scene: sceneOf(moment.state, machine.changes), names: namesOf(scenario.topic, moment.state) };
   const skipped = machine.skipped ?? failureOf(machine);
@@ -209,8 +211,9 @@ function back(machine: ScenarioMachine, moment: Moment): Played {
   if (previous === undefined || phase === 'acting') return repeat(machine, moment);
 
   const stillSkipped = skipped !== null && skipped.step < step - 1 ? skipped : null;
+  const { scene, names } = previous;
   return repeat(
-    { ...machine, ...previous, step: step - 1, earlier: earlier.slice(0, -1), skipped: stillSkipped },
+    { ...machine, scene, names, step: step - 1, earlier: earlier.slice(0, -1), skipped: stillSkipped },
     moment,
   );
 }
@@ -222,7 +225,8 @@ function repeat(machine: ScenarioMachine, moment: Moment): Played {
   if (phase === 'acting') return withoutAction(machine);
 
   const now = sceneOf(moment.state, machine.changes);
-  return beginStep(machine, scene !== null && differ(scene, now) ? rebuildScene(scene, now) : [], moment);
+  const restoring = scene !== null && differ(scene, now) ? rebuildScene(scene, now) : [];
+  return beginStep(machine, restoring, moment);
 }
 
 export function isFinished(machine: ScenarioMachine): boolean {
@@ -289,23 +293,34 @@ function startItem(machine: ScenarioMachine, index: number, moment: Moment): Pla
     return withoutAction(withWords({ ...entered, phase: 'fulfilled', end }, moment));
   }
 
-  // An item that names an owner gets a wait before it, for as long as the owners are unknown.
   const lacksOwners = machine.names.first === undefined && namesAnOwner(item);
-  if (lacksOwners && !('wait' in item)) {
-    const says = `the owners of ${machine.scenario.topic} to be known`;
-    const items = machine.items.toSpliced(index, 0, { wait: { is: 'owners' }, limit: ownersLimitMs, says });
-    const restoring = index < machine.restoring ? machine.restoring + 1 : machine.restoring;
-    return startItem({ ...machine, items, restoring }, index, moment);
-  }
+  if (lacksOwners && !('wait' in item)) return startItem(withWaitForOwners(machine, index), index, moment);
 
   if ('wait' in item || 'expect' in item) return checkCondition({ ...entered, phase: 'waiting' }, moment);
+  return startAction(entered, item, moment);
+}
+
+/** Inserts an item at `index` that waits until the topic's owners are known. */
+function withWaitForOwners(machine: ScenarioMachine, index: number): ScenarioMachine {
+  const says = `the owners of ${machine.scenario.topic} to be known`;
+  const items = machine.items.toSpliced(index, 0, { wait: { is: 'owners' }, limit: ownersLimitMs, says });
+  const isRestoring = index < machine.restoring;
+  return { ...machine, items, restoring: isRestoring ? machine.restoring + 1 : machine.restoring };
+}
+
+function startAction(machine: ScenarioMachine, action: LabAction, { now }: Moment): Played {
+  const acting: ScenarioMachine = { ...machine, phase: 'acting', changes: changesAfter(machine.changes, action) };
 
   // Later conditions ignore the alerts from before the lesson changed the data or the tasks.
-  const isUndoing = index < machine.restoring && 'incident' in item && item.incident.kind === 'none';
-  const raisesAlerts = ['incident', 'series', 'define', 'no-data'].some((kind) => kind in item);
-  const marked = raisesAlerts && !isUndoing ? { mark: moment.now, sleptMs: 0 } : {};
-  const changes = changesAfter(machine.changes, item);
-  return { machine: { ...entered, ...marked, phase: 'acting', changes }, action: withNames(item, machine.names) };
+  const isRestoring = machine.item < machine.restoring;
+  const undoesIncident = isRestoring && 'incident' in action && action.incident.kind === 'none';
+  const raisesAlerts = ['incident', 'series', 'define', 'no-data'].some((kind) => kind in action);
+  const movesMark = raisesAlerts && !undoesIncident;
+
+  return {
+    machine: movesMark ? { ...acting, mark: now, sleptMs: 0 } : acting,
+    action: withNames(action, machine.names),
+  };
 }
 
 function changesAfter(changes: Changes, action: LabAction): Changes {

@@ -47,7 +47,7 @@ test(
       expect(await lab.store.until(({ scenario }) => scenario.finished, 120_000)).toBe(true);
       expect(await activeReasons()).toEqual([]);
     }
-    await player.leave(false);
+    await player.leave({ heal: false });
     expect(await activeReasons()).toEqual(['disk swap']);
 
     player.start(healing);

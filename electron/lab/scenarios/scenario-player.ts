@@ -32,8 +32,8 @@ interface Playing {
   readonly timer: NodeJS.Timeout;
   readonly startedAt: number;
   tickedAt: number;
-  /** True until the first step has set the lab up for an audience. */
-  shouldEmptyInbox: boolean;
+  /** An audience should see only the scenario's alerts. This says when the inbox is emptied for it next. */
+  emptiesInbox: 'at the start' | 'after the set-up' | 'never';
 }
 
 export class ScenarioPlayer {
@@ -54,8 +54,7 @@ export class ScenarioPlayer {
     });
   }
 
-  /** An audience should see only the scenario's alerts, so it starts with an empty inbox, unless it `isUnattended`. */
-  start(scenario: Scenario, isUnattended = false): Result<void, LabError> {
+  start(scenario: Scenario, { hasAudience } = { hasAudience: true }): Result<void, LabError> {
     const running = this.playing?.machine;
     if (running !== undefined && !isFinished(running)) {
       // A double click must start the scenario only once.
@@ -77,10 +76,9 @@ export class ScenarioPlayer {
       timer: setInterval(() => this.tick(), tickMs),
       startedAt: Date.now(),
       tickedAt: Date.now(),
-      shouldEmptyInbox: !isUnattended,
+      emptiesInbox: hasAudience ? 'at the start' : 'never',
     };
 
-    if (!isUnattended) this.emptyInbox();
     this.advance(this.playing, played);
     return ok(undefined);
   }
@@ -96,7 +94,7 @@ export class ScenarioPlayer {
    * Ends the scenario. If `heal` is true, also clears all faults and reverts the scenario's changes. Does nothing if
    * the user has already left the scenario.
    */
-  async leave(heal: boolean): Promise<Result<void, LabError>> {
+  async leave({ heal }: { readonly heal: boolean }): Promise<Result<void, LabError>> {
     const { playing } = this;
     if (playing === null) return ok(undefined);
 
@@ -127,11 +125,11 @@ export class ScenarioPlayer {
     scenario: Scenario,
     onStep: (title: string, index: number) => void,
   ): Promise<Result<void, string>> {
-    const started = this.start(scenario, true);
+    const started = this.start(scenario, { hasAudience: false });
     if (!started.ok) return err(started.error.message);
 
     const outcome = await this.untilDone(onStep);
-    const left = await this.leave(true);
+    const left = await this.leave({ heal: true });
     if (!outcome.ok) return outcome;
     return left.ok ? ok(undefined) : err(left.error.message);
   }
@@ -175,10 +173,6 @@ export class ScenarioPlayer {
     this.play(ms > sleptMs ? { kind: 'slept', ms } : { kind: 'look' });
   }
 
-  private emptyInbox(): void {
-    if (this.lab.store.state.lab.deliveries > 0) this.lab.running?.emptyInbox(true);
-  }
-
   private play(input: ScenarioInput): void {
     const { playing } = this;
     if (playing !== null) this.advance(playing, playScenario(playing.machine, input, this.moment()));
@@ -186,21 +180,38 @@ export class ScenarioPlayer {
 
   private advance(playing: Playing, { machine, action }: Played): void {
     playing.machine = machine;
-    if (playing.shouldEmptyInbox && machine.phase === 'fulfilled') {
-      playing.shouldEmptyInbox = false;
-      // Healing the lab sends recoveries. They are not the scenario's, unless its first step raises alerts too.
-      if (machine.step === 0 && !machine.items.some((item) => 'incident' in item)) this.emptyInbox();
+    this.emptyInboxIfDue(playing);
+    this.show();
+    if (action !== null) void this.perform(playing, action);
+  }
+
+  private emptyInboxIfDue(playing: Playing): void {
+    const { phase, step, items } = playing.machine;
+    const empty = (): void => {
+      if (this.lab.store.state.lab.deliveries > 0) this.lab.running?.setInbox({ isEmpty: true });
+    };
+
+    if (playing.emptiesInbox === 'at the start') {
+      playing.emptiesInbox = 'after the set-up';
+      empty();
     }
 
-    this.show();
-    if (action === null) return;
+    if (playing.emptiesInbox === 'after the set-up' && phase === 'fulfilled') {
+      playing.emptiesInbox = 'never';
+      // The first step heals the lab, which sends recoveries. They must stay if that step raises alerts too.
+      const hasOnlyHealed = step === 0 && !items.some((item) => 'incident' in item);
+      if (hasOnlyHealed) empty();
+    }
+  }
 
-    void playing.actions.perform(action).then((result) => {
-      // The user may have left or switched scenarios in the meantime.
-      if (this.playing !== playing) return;
-      const explained = 'explain' in action && result.ok ? { explanation: String(result.value) } : {};
-      this.play({ kind: 'acted', error: result.ok ? null : result.error.message, ...explained });
-    });
+  private async perform(playing: Playing, action: NonNullable<Played['action']>): Promise<void> {
+    const result = await playing.actions.perform(action);
+    const hasLeftMeanwhile = this.playing !== playing;
+    if (hasLeftMeanwhile) return;
+
+    if (!result.ok) this.play({ kind: 'acted', error: result.error.message });
+    else if ('explain' in action) this.play({ kind: 'acted', error: null, explanation: String(result.value) });
+    else this.play({ kind: 'acted', error: null });
   }
 
   private end(): void {

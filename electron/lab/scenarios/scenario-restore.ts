@@ -10,12 +10,17 @@ import { differ, isAbout, type Scene } from './scenario-scene.ts';
 export type RestoringAction = { readonly links: readonly LinkFaultState[] } | { readonly resume: 'data' };
 type Item = ScenarioItem | RestoringAction;
 type Plan = readonly Item[];
+type Alert = Scene['alerts'][number];
 
 const wait = (condition: Condition): ScenarioItem => ({
   wait: condition,
   limit: 60_000,
   says: 'the lab to return to its state before this step',
 });
+
+const waitUntilCalm = (): ScenarioItem => wait({ is: 'calm' });
+const waitUntilCleared = ({ event }: Alert): ScenarioItem => wait({ is: 'level', event, level: 'OK' });
+const waitUntilSplitOff = (member: string): ScenarioItem => wait({ is: 'split-off', member });
 
 function takeDown({ name, process }: Scene['down'][number]): ScenarioItem {
   if (process === 'crashed') return { crash: name };
@@ -36,6 +41,8 @@ function hasIncident(scene: Scene, event: string): boolean {
   return scene.incidents.some(({ host, kind }) => kind !== 'flapping' && isAbout(event, host));
 }
 
+const isNewSince = (scene: Scene, { key }: Alert): boolean => scene.alerts.every((old) => old.key !== key);
+
 /** False if the presenter has changed the list of members, or the lesson's own incidents or alerts. */
 function canUndo(scene: Scene, now: Scene): boolean {
   const lessonAlerts = ({ alerts }: Scene) =>
@@ -53,82 +60,101 @@ function canUndo(scene: Scene, now: Scene): boolean {
 export function undoChanges(scene: Scene, now: Scene): Plan | null {
   if (!canUndo(scene, now)) return null;
 
-  const plan: Item[] = [];
+  return [
+    ...restoreFaults(scene, now),
+    ...without(now.down, scene.down).map(bringBack),
+    ...restoreRedundancy(scene, now),
+    ...endNewIncidents(scene, now),
+    // This comes last, because a member that goes down while it sends an alert makes the next owner send it again.
+    ...without(scene.down, now.down).map(takeDown),
+    ...scene.splitOff.map(waitUntilSplitOff),
+  ];
+}
+
+/** Gives the data, the inbox, the links and the clocks the faults that they had in the scene. */
+function restoreFaults(scene: Scene, now: Scene): Plan {
   const hasChanged = (part: keyof Scene): boolean => differ(scene[part], now[part]);
 
+  const plan: Item[] = [];
   if (hasChanged('isDataPaused')) plan.push({ resume: 'data' });
   if (hasChanged('inbox')) plan.push({ heal: 'inbox' }, ...scene.inbox);
   if (hasChanged('links')) plan.push({ links: scene.links });
   if (hasChanged('memberFaults')) plan.push({ heal: 'clocks' }, { heal: 'data' }, ...scene.memberFaults);
-  plan.push(...without(now.down, scene.down).map(bringBack));
-  if (hasChanged('redundancy')) plan.push({ redundancy: scene.redundancy });
-
-  // While the lesson itself keeps alerts from arriving, the presenter's would be awaited in vain.
-  const canSettle = scene.links.length + scene.inbox.length === 0 && !scene.alerts.some(({ isPending }) => isPending);
-  if (canSettle) plan.push(wait({ is: 'calm' }));
-
-  const raisedHosts = without(now.incidents, scene.incidents).map(({ host }) => host);
-  for (const host of raisedHosts) plan.push({ incident: { host, kind: 'none' } });
-
-  // A member that goes down while it sends an alert makes the next owner send that alert again.
-  if (canSettle) {
-    for (const { event, key } of now.alerts) {
-      const isRaised = raisedHosts.some((host) => isAbout(event, host)) && scene.alerts.every((old) => old.key !== key);
-      if (isRaised) plan.push(wait({ is: 'level', event, level: 'OK' }));
-    }
-    plan.push(wait({ is: 'calm' }));
-  }
-
-  plan.push(...without(scene.down, now.down).map(takeDown));
-  for (const member of scene.splitOff) plan.push(wait({ is: 'split-off', member }));
   return plan;
+}
+
+function restoreRedundancy({ redundancy }: Scene, now: Scene): Plan {
+  return differ(redundancy, now.redundancy) ? [{ redundancy }] : [];
+}
+
+/** Ends the incidents that the presenter has started, and waits for their recoveries if those can arrive. */
+function endNewIncidents(scene: Scene, now: Scene): Plan {
+  const hosts = without(now.incidents, scene.incidents).map(({ host }) => host);
+  const endings = hosts.map((host): Item => ({ incident: { host, kind: 'none' } }));
+  if (holdsUpAlerts(scene)) return endings;
+
+  const raised = now.alerts.filter(
+    (alert) => isNewSince(scene, alert) && hosts.some((host) => isAbout(alert.event, host)),
+  );
+  return [waitUntilCalm(), ...endings, ...raised.map(waitUntilCleared), waitUntilCalm()];
+}
+
+/** Whether the lesson itself keeps alerts from arriving. */
+function holdsUpAlerts({ links, inbox, alerts }: Scene): boolean {
+  return links.length > 0 || inbox.length > 0 || alerts.some(({ isPending }) => isPending);
 }
 
 /** Restores the earlier scene from scratch: heals everything, and then causes its faults and alerts again. */
 export function rebuildScene(scene: Scene, now: Scene): Plan {
-  return [...healingItems(scene, now), ...recreatingItems(scene)];
+  return [...healEverything(scene, now), ...causeFaults(scene), ...raiseAlerts(scene)];
 }
 
 /** Leads to a calm lab that has the scene's members, settings and tasks. */
-function healingItems(scene: Scene, now: Scene): Plan {
-  // The scenario's silences stay until the alerts have cleared, or their end would send what they hold.
-  const hasSilences = now.silences.length > 0;
-  const plan: Item[] = [{ heal: hasSilences ? 'faults' : 'all' }];
+function healEverything(scene: Scene, now: Scene): Plan {
+  // The tasks are restored before the wait, because a disabled task never clears its alerts.
+  const setUp = [...restoreCluster(scene, now), ...restoreTasks(scene)];
+  const clearing = alertsToClear(scene, now).map(waitUntilCleared);
+  if (now.silences.length === 0) return [{ heal: 'all' }, ...setUp, ...clearing, waitUntilCalm()];
 
+  // The scenario's silences stay until the alerts have cleared, or their end would send what they hold.
+  return [{ heal: 'faults' }, ...setUp, ...clearing, { heal: 'silences' }, waitUntilCalm()];
+}
+
+function restoreCluster(scene: Scene, now: Scene): Plan {
+  const plan: Item[] = [];
   for (const name of now.members) if (!scene.members.includes(name)) plan.push({ remove: name });
   for (const name of scene.members) if (!now.members.includes(name)) plan.push({ add: 'member' });
+
   plan.push({ redundancy: scene.redundancy });
   if (scene.sharing !== undefined) plan.push(scene.sharing);
   plan.push(wait({ is: 'members-agree' }));
-
-  // Restore the tasks before waiting for alerts to clear, because a disabled task never clears its alerts.
-  for (const [task, isEnabled] of Object.entries(scene.tasks))
-    plan.push(isEnabled ? { enable: task } : { disable: task });
-
-  // Only two kinds of alerts must clear: those raised since the scene was recorded, and those on hosts that had an
-  // incident at that time. The rest may never clear, for example because their task was deleted.
-  for (const { event, key } of now.alerts) {
-    const mustClear = hasIncident(scene, event) || !scene.alerts.some((before) => before.key === key);
-    if (mustClear) plan.push(wait({ is: 'level', event, level: 'OK' }));
-  }
-
-  if (hasSilences) plan.push({ heal: 'silences' });
-  plan.push(wait({ is: 'calm' }));
   return plan;
 }
 
-function recreatingItems(scene: Scene): Plan {
+function restoreTasks({ tasks }: Scene): Plan {
+  return Object.entries(tasks).map(([task, isEnabled]) => (isEnabled ? { enable: task } : { disable: task }));
+}
+
+/** Any other alert may never clear, for example because its task was deleted. */
+function alertsToClear(scene: Scene, now: Scene): readonly Alert[] {
+  return now.alerts.filter((alert) => hasIncident(scene, alert.event) || isNewSince(scene, alert));
+}
+
+function causeFaults(scene: Scene): Plan {
   const plan: Item[] = [...scene.silences, ...scene.down.map(takeDown)];
   if (scene.links.length > 0) plan.push({ links: scene.links });
-  plan.push(...scene.inbox, ...scene.memberFaults);
-  for (const member of scene.splitOff) plan.push(wait({ is: 'split-off', member }));
-
-  for (const incident of scene.incidents) plan.push({ incident });
-  plan.push(...scene.series);
-
-  for (const { event, level, isPending } of scene.alerts) {
-    if (level !== 'CRITICAL' || !hasIncident(scene, event)) continue;
-    plan.push(wait({ is: isPending ? 'published' : 'level', event, level }));
-  }
+  plan.push(...scene.inbox, ...scene.memberFaults, ...scene.splitOff.map(waitUntilSplitOff));
   return plan;
+}
+
+/** Starts the scene's incidents and series, and waits until its alerts are back. */
+function raiseAlerts(scene: Scene): Plan {
+  // Only CRITICAL is sure to come back and stay. An alert at a lower level may have been on its way up.
+  const lasting = scene.alerts.filter(({ event, level }) => level === 'CRITICAL' && hasIncident(scene, event));
+
+  return [
+    ...scene.incidents.map((incident) => ({ incident })),
+    ...scene.series,
+    ...lasting.map(({ event, isPending }) => wait({ is: isPending ? 'published' : 'level', event, level: 'CRITICAL' })),
+  ];
 }

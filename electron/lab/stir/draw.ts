@@ -74,8 +74,8 @@ function drawFault(kind: Kind, random: Random, members: readonly string[]): Draw
   const others = members.filter((member) => member !== name);
   const onePeer = [pick(random, others)];
 
-  const link = (peers: readonly string[], isOneWay: boolean, part: Partial<LinkSettings>): DrawnFault => {
-    const links = peers.flatMap((to) => [{ from: name, to }, ...(isOneWay ? [] : [{ from: to, to: name }])]);
+  const link = (peers: readonly string[], ways: 'one way' | 'both ways', part: Partial<LinkSettings>): DrawnFault => {
+    const links = peers.flatMap((to) => [{ from: name, to }, ...(ways === 'one way' ? [] : [{ from: to, to: name }])]);
     return {
       begin: { name: 'link.fault', input: { links, fault: { ...healthyLink, ...part } } },
       end: { name: 'link.fault', input: { links, fault: null } },
@@ -93,14 +93,15 @@ function drawFault(kind: Kind, random: Random, members: readonly string[]): Draw
         targets: [name],
       };
     case 'isolate':
+      return link(others, 'both ways', { cut: true });
     case 'mute':
-      return link(others, kind === 'mute', { cut: true });
+      return link(others, 'one way', { cut: true });
     case 'cut':
-      return link(onePeer, pick(random, [false, true]), { cut: true });
+      return link(onePeer, pick(random, ['both ways', 'one way'] as const), { cut: true });
     case 'delay':
-      return link(onePeer, false, { delayMs: pick(random, [100, 300, 800]) });
+      return link(onePeer, 'both ways', { delayMs: pick(random, [100, 300, 800]) });
     case 'loss':
-      return link(onePeer, false, { loss: pick(random, [0.1, 0.3, 0.6]) });
+      return link(onePeer, 'both ways', { loss: pick(random, [0.1, 0.3, 0.6]) });
     case 'inbox': {
       const member = pick(random, [null, null, name]);
       return {

@@ -53,19 +53,7 @@ export function judgeStir(record: StirRecord): StirVerdict {
     .filter(({ topic }) => topic === stirTopic)
     .map(({ member, at, ...event }) => toDelivery(changes, member ?? '', at - record.startedAt, event));
 
-  // The judge must hear of deliveries and observations in the order in which they have happened.
-  const events = [
-    ...accepted.map((delivery) => ({ atMs: delivery.atMs, replay: () => judge.onDelivery(delivery) })),
-    ...record.noticed.map((noticed) => {
-      const { observation } = noticed;
-      // An attempt is reported when it ends. What counts is what the member knew when it began.
-      const atMs =
-        observation.at - (observation.kind === 'handler-attempt' ? observation.durationMs : 0) - record.startedAt;
-      return { atMs, replay: () => observe(judge, { changes, faults }, noticed, atMs) };
-    }),
-  ];
-
-  for (const { replay } of events.toSorted((a, b) => a.atMs - b.atMs)) replay();
+  replayInOrder(judge, record, { changes, faults, accepted });
   judge.check();
   if (accepted.length === 0) violations.push({ invariant: 8, text: 'the inbox got no alert at all' });
 
@@ -75,6 +63,29 @@ export function judgeStir(record: StirRecord): StirVerdict {
     repeats: accepted.length - new Set(accepted.map(({ event }) => `${event.id} ${event.message}`)).size,
     violations,
   };
+}
+
+/** Tells the judge of deliveries and observations in the order in which they have happened. */
+function replayInOrder(
+  judge: ReceiverJudge,
+  { noticed, startedAt }: StirRecord,
+  known: { readonly changes: Changes; readonly faults: readonly Fault[]; readonly accepted: readonly Delivery[] },
+): void {
+  const deliveries = known.accepted.map((delivery) => ({
+    atMs: delivery.atMs,
+    tell: () => judge.onDelivery(delivery),
+  }));
+  const observations = noticed.map((one) => {
+    const atMs = beginningOf(one.observation) - startedAt;
+    return { atMs, tell: () => observe(judge, known, one, atMs) };
+  });
+
+  for (const { tell } of [...deliveries, ...observations].toSorted((a, b) => a.atMs - b.atMs)) tell();
+}
+
+/** An attempt is reported when it ends. What counts is what the member knew when it began. */
+function beginningOf(observation: Noticed['observation']): number {
+  return observation.kind === 'handler-attempt' ? observation.at - observation.durationMs : observation.at;
 }
 
 /** The changes of level that the data has had, for the judge. Times count from the start of the stir. */

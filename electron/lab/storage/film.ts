@@ -103,18 +103,7 @@ export async function readFilm(sources: FilmSources, span: FilmSpan, onText: (te
   // Open all files before the first `await`, so that no line is read twice or missed.
   const journal = [`${sources.journal}.1`, sources.journal].map(openPart);
   const logs = sources.logs.map(({ member, file }) => ({ member, parts: [`${file}.1`, file].map(openPart) }));
-  let text: string[] = [];
-  let length = 0;
-  const flush = (): void => {
-    if (length > 0) onText(text.join(''));
-    text = [];
-    length = 0;
-  };
-  const add = (line: string): void => {
-    text.push(line);
-    length += line.length;
-    if (length >= chunkLength) flush();
-  };
+  const { add, flush } = inChunks(onText);
 
   for (const { member, parts } of logs) {
     const reader = new LogReader(member, span.contextSince, add);
@@ -126,6 +115,26 @@ export async function readFilm(sources: FilmSources, span: FilmSpan, onText: (te
   if (state !== null) add(textWithoutSecrets(filmLine({ at: span.since, kind: 'state', state })));
   for (const line of [...context, ...recent]) add(`${textWithoutSecrets(line)}\n`);
   flush();
+}
+
+/** Collects lines, and passes them on in long texts. `flush` passes on the rest. */
+function inChunks(onText: (text: string) => void) {
+  let lines: string[] = [];
+  let length = 0;
+
+  const flush = (): void => {
+    if (length > 0) onText(lines.join(''));
+    lines = [];
+    length = 0;
+  };
+
+  const add = (line: string): void => {
+    lines.push(line);
+    length += line.length;
+    if (length >= chunkLength) flush();
+  };
+
+  return { add, flush };
 }
 
 /** Lines of the journal, each list oldest first. */
@@ -145,26 +154,31 @@ async function readJournalTail(parts: readonly (OpenedFile | null)[], span: Film
   let isBeforeFilm = false;
   let hasState = false;
 
-  // The callback returns whether to go on to the line before.
-  await eachLineFromEnd(parts, (line) => {
-    if (hasState && routine.test(line)) return true;
+  const needsContext = (at: number): boolean => at >= span.contextSince && context.length < mostContextLines;
 
-    const [, time, kind] = filmedLine.exec(line) ?? [];
-    if (time === undefined) return true;
-
-    const at = Number(time);
-    isBeforeFilm ||= at < span.since;
-    const needsContext = at >= span.contextSince && context.length < mostContextLines;
-
-    if (!isBeforeFilm) {
-      recent.push(line);
-    } else if (kind === 'observation') {
-      if (needsContext && !routine.test(line)) context.push(line);
+  const takeEarlier = (line: string, kind: string | undefined, at: number): void => {
+    if (kind === 'observation') {
+      if (needsContext(at) && !routine.test(line)) context.push(line);
     } else if (!hasState) {
       replayed.push(line);
       hasState = kind === 'state' && parseEntry(line) !== null;
     }
-    return needsContext || !hasState;
+  };
+
+  const readOn = true;
+  await eachLineFromEnd(parts, (line) => {
+    if (hasState && routine.test(line)) return readOn;
+
+    const [, time, kind] = filmedLine.exec(line) ?? [];
+    if (time === undefined) return readOn;
+
+    const at = Number(time);
+    const lacksContext = needsContext(at);
+    isBeforeFilm ||= at < span.since;
+
+    if (isBeforeFilm) takeEarlier(line, kind, at);
+    else recent.push(line);
+    return lacksContext || !hasState;
   });
 
   return { context: context.toReversed(), replayed: replayed.toReversed(), recent: recent.toReversed() };

@@ -129,34 +129,43 @@ class Replay {
         // the previous run's members.
         if (entry.status === 'starting' || entry.status === 'stopped') this.clear(entry.at);
         return;
-      case 'process': {
-        const { name, pid, state: process, since: processSince, reason, byFault } = entry.process;
-        this.show(entry.at, name, (member) => ({ ...member, pid, process, processSince, reason, byFault }));
-        const fault = byFault ? faultOf[process] : undefined;
-        if (fault !== undefined) this.faults.processFault(name, fault, processSince);
-        else if (process === 'running') this.faults.processHealed(name);
-        this.showFaults(entry.at);
-        return;
-      }
+      case 'process':
+        return this.takeProcess(entry);
       case 'links':
-        for (const link of this.faults.linkFaults())
-          if (!entry.links.some(({ from, to }) => link.from === from && link.to === to))
-            this.faults.setLinks([link], null, entry.at);
-        for (const { from, to, ...settings } of entry.links) this.faults.setLinks([{ from, to }], settings, entry.at);
-        this.showFaults(entry.at);
-        return;
+        return this.takeLinks(entry);
       case 'inbox':
         this.inboxFaults = entry.faults;
         this.showFaults(entry.at);
         return;
       case 'observation':
-        this.show(entry.at, entry.member, (member) => withObservation(member, entry.observation, this.nameOf));
+        this.showMember(entry.at, entry.member, (member) => withObservation(member, entry.observation, this.nameOf));
         return;
       default:
     }
   }
 
-  private show(at: number, name: string, next: (member: LabMember) => LabMember): void {
+  private takeProcess({ at, process: info }: Extract<Dated, { kind: 'process' }>): void {
+    const { name, pid, state: process, since: processSince, reason, byFault } = info;
+    this.showMember(at, name, (member) => ({ ...member, pid, process, processSince, reason, byFault }));
+
+    const fault = byFault ? faultOf[process] : undefined;
+    if (fault !== undefined) this.faults.processFault(name, fault, processSince);
+    else if (process === 'running') this.faults.processHealed(name);
+    this.showFaults(at);
+  }
+
+  /** The entry lists all links with a fault, so the others are healed. */
+  private takeLinks({ at, links }: Extract<Dated, { kind: 'links' }>): void {
+    const healed = this.faults
+      .linkFaults()
+      .filter((old) => !links.some(({ from, to }) => old.from === from && old.to === to));
+    for (const link of healed) this.faults.setLinks([link], null, at);
+
+    for (const { from, to, ...settings } of links) this.faults.setLinks([{ from, to }], settings, at);
+    this.showFaults(at);
+  }
+
+  private showMember(at: number, name: string, next: (member: LabMember) => LabMember): void {
     const before = this.members.get(name) ?? emptyMember({ name, api: 0, rpc: 0, gossip: 0 }, '');
     const value = next(before);
     if (value === before) return;

@@ -79,12 +79,14 @@ function exitsAndRestarts(changes: readonly PastChange[]): readonly Event[] {
     const { name, process, reason, byFault } = change.value;
     const before = states.get(name);
     states.set(name, process);
-    if (process === before || before === undefined || process === 'starting' || process === 'frozen') continue;
+    const hasChanged = before !== undefined && process !== before;
+    const hasExited = hasChanged && !['starting', 'running', 'frozen'].includes(process);
+    const hasRestarted = before === 'starting' && process === 'running' && broken.has(name);
 
-    if (process !== 'running') {
+    if (hasExited) {
       if (process !== 'stopped') broken.add(name);
       events.push({ at, name, kind: 'exit', text: reason ?? (byFault ? `${process}, as requested` : process) });
-    } else if (before === 'starting' && broken.has(name)) {
+    } else if (hasRestarted) {
       broken.delete(name);
       events.push({ at, name, kind: 'start', text: 'started' });
     }
