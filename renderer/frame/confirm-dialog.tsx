@@ -29,17 +29,18 @@ export function ConfirmDialog(): ReactElement | null {
   const { cluster, isProduction, changes, mates: alsoChanged } = asked;
   const canConfirm = !isProduction || typed === cluster;
 
-  const answer = (isConfirmed: boolean): void => {
+  const answer = ({ isConfirmed }: { readonly isConfirmed: boolean }): void => {
     setTyped('');
     answerChanges(isConfirmed);
   };
+  const cancel = (): void => answer({ isConfirmed: false });
 
   const members = [...new Set(changes.map(({ member }) => member))];
 
   // A change that `saves` a rule gets a review. That reads from the tab that is shown, so other clusters get none.
-  const saving = shownCluster === cluster ? changes.filter(({ saves }) => saves !== undefined) : [];
-  const edit = saving[0]?.saves;
-  const savingMembers = [...new Set(saving.map(({ member }) => member))];
+  const ruleSaves = shownCluster === cluster ? changes.filter(({ saves }) => saves !== undefined) : [];
+  const edit = ruleSaves[0]?.saves;
+  const savingMembers = [...new Set(ruleSaves.map(({ member }) => member))];
   const isSavedEverywhere = savingMembers.length > 1 && savingMembers.length === memberCount;
   const where = isSavedEverywhere ? `on all ${memberCount} members` : `on ${listed(savingMembers)}`;
 
@@ -51,14 +52,14 @@ export function ConfirmDialog(): ReactElement | null {
       badge={isProduction && <Chip tone="line">production</Chip>}
       role="alertdialog"
       isOpen
-      onClose={() => answer(false)}
+      onClose={cancel}
       width={660}
       className={classes(edit !== undefined && 'top-[4%]! max-h-[92%]!')}
       lead={isProduction && <NameField cluster={cluster} value={typed} onChange={setTyped} />}
       confirm={{
         children: alsoChanged.length > 0 ? 'Send the change' : `Change ${counted(members.length, 'member')}`,
         isOff: !canConfirm,
-        onClick: () => answer(true),
+        onClick: () => answer({ isConfirmed: true }),
       }}
     >
       <div
@@ -73,7 +74,7 @@ export function ConfirmDialog(): ReactElement | null {
             {cluster}.
           </p>
         ) : (
-          <EditReview edit={edit} members={savingMembers} where={where} onLeave={() => answer(false)} />
+          <EditReview edit={edit} members={savingMembers} where={where} onLeave={cancel} />
         )}
         {alsoChanged.length > 0 && (
           <p className="text-ink-2">

@@ -19,7 +19,7 @@ import { bodyOf, screensFor, viewTabsOf, withUsableViews, type ScreenPlace } fro
 /**
  * The screens that can show the past. The rest get their data from the members, which report only their current state.
  */
-const withPast: readonly Screen[] = ['topology', 'alerts', 'settings'];
+const screensWithPast: readonly Screen[] = ['topology', 'alerts', 'settings'];
 
 /** A coloured border around everything that shows the past. */
 const pastFrame =
@@ -51,7 +51,7 @@ export function LabFrame(): ReactElement {
       <div className="flex min-h-0 flex-1 flex-col">
         {screenId !== 'topology' && <LostBanner />}
         <div className={isHidden ? 'hidden' : 'flex min-h-0 flex-1 flex-col'}>
-          {screen !== undefined && <ScreenBody screen={screen} hasPast={withPast.includes(screenId)} />}
+          {screen !== undefined && <ScreenBody screen={screen} hasPast={screensWithPast.includes(screenId)} />}
         </div>
         <Dock />
       </div>
@@ -66,14 +66,14 @@ function useScreen(id: Screen): ScreenPlace | undefined {
   const isLab = useIsLab();
 
   // Only InfluxData's Kapacitor lacks the API for alerts.
-  const lacksAlertApi = useLacks('alerts');
+  const areOriginals = useLacks('alerts');
 
   // What only a lab has needs live data, so a screen that shows the past leaves it out.
-  const showsPast = isPast && withPast.includes(id);
+  const showsPast = isPast && screensWithPast.includes(id);
   const places = screensFor(isLab && !showsPast);
   const place = places.find((candidate) => candidate.id === id) ?? places[0];
 
-  return useMemo(() => place && withUsableViews(place, isPast, lacksAlertApi), [place, isPast, lacksAlertApi]);
+  return useMemo(() => place && withUsableViews(place, { isPast, areOriginals }), [place, isPast, areOriginals]);
 }
 
 function ScreenBody({ screen, hasPast }: { readonly screen: ScreenPlace; readonly hasPast: boolean }): ReactElement {

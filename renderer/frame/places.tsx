@@ -190,7 +190,10 @@ export function viewTabsOf(screen: ScreenPlace): readonly ScreenView[] {
 }
 
 /** The screen without the views that make no sense at the moment. */
-export function withUsableViews(screen: ScreenPlace, isPast: boolean, areOriginals: boolean): ScreenPlace {
+export function withUsableViews(
+  screen: ScreenPlace,
+  { isPast, areOriginals }: { readonly isPast: boolean; readonly areOriginals: boolean },
+): ScreenPlace {
   const isUsable = ({ isLive = false, needsOurs = false }: ScreenView): boolean => {
     if (isPast) return !isLive;
     return !(areOriginals && needsOurs);

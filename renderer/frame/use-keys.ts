@@ -32,8 +32,8 @@ export function useKeys(isLabOpen: boolean): void {
       action();
     };
 
-    window.addEventListener('keydown', onKey, true);
-    return () => window.removeEventListener('keydown', onKey, true);
+    window.addEventListener('keydown', onKey, { capture: true });
+    return () => window.removeEventListener('keydown', onKey, { capture: true });
   }, [lab, tabs, isLabOpen]);
 }
 

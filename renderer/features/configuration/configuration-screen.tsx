@@ -184,7 +184,7 @@ function MemberConfig({ name, config, configs, choice }: MemberConfigProps): Rea
                 bare
                 icon={PanelRightOpen}
                 aria-label="Open inspector"
-                onClick={() => setInspector(true, isNarrow)}
+                onClick={() => setInspector({ isOpen: true, isNarrow })}
               />
             )}
           </>

@@ -34,7 +34,7 @@ export function InspectorPane({
         icon={PanelRightClose}
         iconSize={16}
         aria-label="Close inspector"
-        onClick={() => setInspector(false, isNarrow)}
+        onClick={() => setInspector({ isOpen: false, isNarrow })}
         className="absolute right-3 mt-2.5"
       />
       {children}

@@ -89,7 +89,7 @@ export default function OptionsView(): ReactElement {
                 bare
                 icon={PanelRightOpen}
                 aria-label="Open inspector"
-                onClick={() => setInspector(true, isNarrow)}
+                onClick={() => setInspector({ isOpen: true, isNarrow })}
               />
             )}
           </>

@@ -35,7 +35,7 @@ export function SideColumn({
             bare
             icon={PanelRightClose}
             aria-label="Close inspector"
-            onClick={() => setInspector(false, isNarrow)}
+            onClick={() => setInspector({ isOpen: false, isNarrow })}
           />
         </div>
       )}
@@ -48,5 +48,12 @@ export function OpenSideColumn(): ReactElement | null {
   const { isNarrow } = useFrame();
   const isOpen = useInspectorOpen();
   if (!isNarrow || isOpen) return null;
-  return <Button bare icon={PanelRightOpen} aria-label="Open inspector" onClick={() => setInspector(true, isNarrow)} />;
+  return (
+    <Button
+      bare
+      icon={PanelRightOpen}
+      aria-label="Open inspector"
+      onClick={() => setInspector({ isOpen: true, isNarrow })}
+    />
+  );
 }

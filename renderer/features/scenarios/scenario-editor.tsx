@@ -27,7 +27,7 @@ export default function ScenarioEditor({
   onClose,
 }: ScenarioEditorProps): ReactElement {
   const { bridge } = useLab();
-  const { text, edit } = useDraft(`scenario ${name}`, saved, true);
+  const { text, edit } = useDraft(`scenario ${name}`, saved, { isKept: true });
   const [refused, setRefused] = useState<{ readonly text: string; readonly error: string } | null>(null);
   const [actions, problem] = [useActions(), useProblem(text)];
   const save = async (): Promise<boolean> => {

@@ -35,29 +35,10 @@ type NodeStats = Readonly<Record<string, number>>;
  * used.
  */
 export function pipelineOf(details: readonly TaskDetail[]): Pipeline {
-  const stats = new Map<string, NodeStats[]>();
-  const edges = new Map<string, PipelineEdge>();
+  const edges = summedEdges(details);
+  const passed = new Map(edges.map(({ from, processed }) => [from, processed]));
 
-  for (const { dot, stats: taskStats } of details) {
-    const ofNodes = taskStats?.['node-stats'] ?? {};
-    const drawn = parseEdges(dot);
-
-    for (const name of new Set([...drawn.flatMap(({ from, to }) => [from, to]), ...Object.keys(ofNodes)])) {
-      // Skip a batch task's root node, `batch0`. It has statistics but is not in the graph, which begins at the query
-      // nodes.
-      if (name === 'batch0' && !dot.includes('batch0')) continue;
-      stats.set(name, [...(stats.get(name) ?? []), ofNodes[name] ?? {}]);
-    }
-
-    for (const edge of drawn) {
-      const key = `${edge.from} ${edge.to}`;
-      edges.set(key, { ...edge, processed: edge.processed + (edges.get(key)?.processed ?? 0) });
-    }
-  }
-
-  const passed = new Map([...edges.values()].map(({ from, processed }) => [from, processed]));
-
-  const nodes = [...stats].map(([name, byMember]) => ({
+  const nodes = Array.from(statsByNode(details), ([name, byMember]) => ({
     name,
     title: titleOf(name),
     stats: combineStats(byMember),
@@ -65,7 +46,36 @@ export function pipelineOf(details: readonly TaskDetail[]): Pipeline {
     isLast: !passed.has(name),
   }));
 
-  return { nodes: nodes.toSorted((a, b) => nodeNumber(a.name) - nodeNumber(b.name)), edges: [...edges.values()] };
+  return { nodes: nodes.toSorted((a, b) => nodeNumber(a.name) - nodeNumber(b.name)), edges };
+}
+
+function summedEdges(details: readonly TaskDetail[]): readonly PipelineEdge[] {
+  const edges = new Map<string, PipelineEdge>();
+
+  for (const edge of details.flatMap(({ dot }) => parseEdges(dot))) {
+    const key = `${edge.from} ${edge.to}`;
+    edges.set(key, { ...edge, processed: edge.processed + (edges.get(key)?.processed ?? 0) });
+  }
+
+  return [...edges.values()];
+}
+
+/** For each node, the statistics of each member. */
+function statsByNode(details: readonly TaskDetail[]): ReadonlyMap<string, readonly NodeStats[]> {
+  const byNode = new Map<string, NodeStats[]>();
+
+  for (const { dot, stats } of details) {
+    const nodeStats = stats?.['node-stats'] ?? {};
+    const drawn = parseEdges(dot).flatMap(({ from, to }) => [from, to]);
+    const names = new Set([...drawn, ...Object.keys(nodeStats)]);
+
+    // A batch task's root has statistics, but its graph begins at the query nodes.
+    if (!dot.includes('batch0')) names.delete('batch0');
+
+    for (const name of names) byNode.set(name, [...(byNode.get(name) ?? []), nodeStats[name] ?? {}]);
+  }
+
+  return byNode;
 }
 
 /** Reads lines such as `from1 -> window2 [processed="12"];` from a task's graph. */

@@ -24,23 +24,25 @@ export type TemplateRow = Row<ListedTemplate>;
 
 /** `lists` holds the tasks from each member that has responded. Rows are sorted by the tasks' names. */
 export function taskRows(lists: ReadonlyMap<string, readonly ListedTask[]>): readonly TaskRow[] {
-  const enabled = new Map(
+  const enabledIdsByMember = new Map(
     [...lists].map(([member, tasks]) => [
       member,
       new Set(tasks.filter(({ status }) => status === 'enabled').map(({ id }) => id)),
     ]),
   );
 
-  const rows = mergeLists(lists, ({ script, dbrps, status, vars }) =>
-    JSON.stringify([withoutTrailingSpaces(script), dbrps, status, vars ?? {}]),
-  );
+  const rows = mergeLists(lists, taskVersion);
   return rows.map((row) => ({
     ...row,
-    enabledOn: row.holders.filter((member) => enabled.get(member)?.has(row.id) === true),
+    enabledOn: row.holders.filter((member) => enabledIdsByMember.get(member)?.has(row.id) === true),
   }));
 }
 
-export function templateRows(lists: ReadonlyMap<string, readonly ListedTemplate[]>): readonly TemplateRow[] {
+function taskVersion({ script, dbrps, status, vars }: ListedTask): string {
+  return JSON.stringify([withoutTrailingSpaces(script), dbrps, status, vars ?? {}]);
+}
+
+export function mergeTemplates(lists: ReadonlyMap<string, readonly ListedTemplate[]>): readonly TemplateRow[] {
   return mergeLists(lists, ({ script }) => withoutTrailingSpaces(script));
 }
 
@@ -68,8 +70,8 @@ function mergeLists<T extends { readonly id: string; readonly script: string }>(
   return named.map(({ row }) => row);
 }
 
-function mergeCopies<T>(id: string, versions: ReadonlyMap<string, T>, versionOf: (item: T) => string): Row<T> {
-  const alike = [...grouped([...versions.values()], versionOf).values()];
+function mergeCopies<T>(id: string, byMember: ReadonlyMap<string, T>, versionOf: (item: T) => string): Row<T> {
+  const alike = [...grouped([...byMember.values()], versionOf).values()];
   const [commonest = []] = alike.sort((a, b) => b.length - a.length);
   const [model] = commonest;
   if (model === undefined) throw new Error(`no member has ${id}`);
@@ -79,7 +81,7 @@ function mergeCopies<T>(id: string, versions: ReadonlyMap<string, T>, versionOf:
   return {
     id,
     model,
-    holders: [...versions.keys()],
-    differing: [...versions].filter(([, item]) => versionOf(item) !== usual).map(([member]) => member),
+    holders: [...byMember.keys()],
+    differing: [...byMember].filter(([, item]) => versionOf(item) !== usual).map(([member]) => member),
   };
 }

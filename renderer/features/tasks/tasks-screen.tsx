@@ -29,63 +29,71 @@ import { taskFacets, useListView } from './health/use-list-view.ts';
 import { NewRuleDialog } from './new-rule/new-rule-dialog.tsx';
 import { TaskPage } from './page/task-page.tsx';
 import { useRunTests } from './project/run-tests.tsx';
-import { templateRows, type TemplateRow } from './task-rows.ts';
+import { mergeTemplates, type TemplateRow } from './task-rows.ts';
 
 export default function TasksScreen(): ReactElement {
+  const isNewTaskShown = useNewTask()?.isShown === true;
+  const isNewRuleOpen = useIsNewRuleOpen();
+  const opened = useSession((state) => state.task);
+  const pageKey = usePageKey();
+  const members = useMembersToRead({ isList: opened === null });
+
+  // A row says how a task or template fares on all members. Its `model` is the definition that most of them have.
+  const taskRows = useHealth(members);
+  const templateRows = useTemplateRows(members);
+  const taskModels = useMemo(() => (taskRows ?? []).map(({ model }) => model), [taskRows]);
+  const templateModels = useMemo(() => templateRows.map(({ model }) => model), [templateRows]);
+
+  const onCreated = (task: string): void => {
+    pageKey.passOnTo(task);
+    discardNewTask();
+    session.setState({ task, isFolderHidden: true });
+  };
+
+  const page = { rows: taskRows ?? [], templates: templateModels, onCreated };
+  if (isNewTaskShown) return <TaskPage key={pageKey.ofNewTask} {...page} />;
+
+  const task = taskRows?.find(({ id }) => id === opened);
+  const template = templateRows.find(({ id }) => templateKey(id) === opened);
+  if (task !== undefined || template !== undefined)
+    return <TaskPage key={pageKey.ofSaved(opened)} {...page} task={task} template={template} />;
+
+  return (
+    <>
+      <TaskList rows={taskRows} templates={templateRows} members={members} />
+      {isNewRuleOpen && <NewRuleDialog tasks={taskModels} templates={templateModels} />}
+    </>
+  );
+}
+
+/** The React keys of task pages. A new task keeps its key when it is saved, and so its focus and scroll position. */
+function usePageKey() {
+  const [lastCreated, setLastCreated] = useState({ task: '', number: 0 });
+
+  return {
+    ofNewTask: `new ${lastCreated.number + 1}`,
+    ofSaved: (task: string | null) => (task === lastCreated.task ? `new ${lastCreated.number}` : task),
+    /** Gives the new task's key to the saved task that it has become. */
+    passOnTo: (task: string) => setLastCreated({ task, number: lastCreated.number + 1 }),
+  };
+}
+
+/** The list leaves out members that are down. A task's page needs them all, because they still have the task. */
+function useMembersToRead({ isList }: { readonly isList: boolean }): readonly string[] {
   const answering = useAnswering();
   const allMembers = useMemberNames();
 
-  // Only InfluxData's Kapacitor lacks the API for alerts.
+  // Only InfluxData's servers lack the API for alerts, and those don't stand in for each other.
   const areOriginals = useLacks('alerts');
-  const isNew = useNewTask()?.isShown === true;
-  const isNewRuleOpen = useIsNewRuleOpen();
-  const opened = useSession((state) => state.task);
+  const canOthersStandIn = !areOriginals && answering.length > 0;
+  return isList && canOthersStandIn ? answering : allMembers;
+}
 
-  // The list leaves out members that are down, unless all are, or they are originals, which don't stand in for each
-  // other. A task's page needs all members, because one that is down still has the task.
-  const isList = opened === null;
-  const skipsDownMembers = isList && !areOriginals && answering.length > 0;
-  const members = skipsDownMembers ? answering : allMembers;
-
-  const rows = useHealth(members);
-  const read = useCatalogs(members);
-  const templates = useMemo(
-    () => templateRows(new Map(Array.from(read, ([name, catalog]) => [name, catalog.templates]))),
-    [read],
-  );
-  const tasks = useMemo(() => (rows ?? []).map(({ model }) => model), [rows]);
-  const models = useMemo(() => templates.map(({ model }) => model), [templates]);
-
-  // A new task keeps its page when it is saved, with the focus and the scroll position. For that, the nth new task has
-  // the React key `new n` before and after its save. `created` is the last one that was saved.
-  const [created, setCreated] = useState({ key: '', count: 0 });
-
-  const onCreated = (key: string): void => {
-    setCreated({ key, count: created.count + 1 });
-    discardNewTask();
-    session.setState({ task: key, isFolderHidden: true });
-  };
-
-  const page = { rows: rows ?? [], templates: models, onCreated };
-  if (isNew) return <TaskPage key={`new ${created.count + 1}`} {...page} />;
-
-  const task = rows?.find(({ id }) => id === opened);
-  const template = templates.find(({ id }) => templateKey(id) === opened);
-  if (task === undefined && template === undefined)
-    return (
-      <>
-        <TaskList rows={rows} templates={templates} members={members} />
-        {isNewRuleOpen && <NewRuleDialog tasks={tasks} templates={models} />}
-      </>
-    );
-
-  return (
-    <TaskPage
-      key={opened === created.key ? `new ${created.count}` : opened}
-      {...page}
-      task={task}
-      template={template}
-    />
+function useTemplateRows(members: readonly string[]): readonly TemplateRow[] {
+  const byMember = useCatalogs(members);
+  return useMemo(
+    () => mergeTemplates(new Map(Array.from(byMember, ([name, { templates }]) => [name, templates]))),
+    [byMember],
   );
 }
 

@@ -22,10 +22,6 @@ export interface LivePipeline {
 function usePipeline(id: string, members: readonly string[], everyMs: number): LivePipeline | null {
   const details = useEachLive(members, getTaskDetail(id), { everyMs });
 
-  // Two histories: `samples` of the edges' counts for the rates, and `readings` of the nodes' series for the growth.
-  const [samples, setSamples] = useState<readonly Sample[]>([]);
-  const [readings, setReadings] = useState<readonly SeriesReading[]>([]);
-
   const answers = useMemo(() => [...details.values()].flatMap(({ value }) => value ?? []), [details]);
   const pipeline = useMemo(() => pipelineOf(answers), [answers]);
   const readTimes = [...details.values()].flatMap(({ readAt }) => readAt ?? []);
@@ -33,21 +29,18 @@ function usePipeline(id: string, members: readonly string[], everyMs: number): L
 
   // Totals are used only once all members have responded. Otherwise the numbers would jump.
   const isWhole = answers.length === members.length;
-  const nextSamples = isWhole ? withSample(samples, { atMs, edges: pipeline.edges }) : samples;
-  if (nextSamples !== samples) setSamples(nextSamples);
-
   const series = Object.fromEntries(pipeline.nodes.map(({ name, stats }) => [name, stats['working_cardinality'] ?? 0]));
-  const nextReadings = isWhole ? withReading(readings, { atMs, series }) : readings;
-  if (nextReadings !== readings) setReadings(nextReadings);
+  const edgeHistory = useHistory<Sample>(isWhole ? { atMs, edges: pipeline.edges } : null, withSample);
+  const seriesHistory = useHistory<SeriesReading>(isWhole ? { atMs, series } : null, withReading);
 
   if (answers.length === 0) return null;
 
-  const rate = (from: string, to: string): number | null => rateOf(nextSamples, from, to);
+  const rate = (from: string, to: string): number | null => rateOf(edgeHistory, from, to);
 
   return {
     pipeline,
     details,
-    growth: (node) => growthOf(nextReadings, node),
+    growth: (node) => growthOf(seriesHistory, node),
     arriving: (node) => {
       const rates = pipeline.edges.filter(({ to }) => to === node).map(({ from }) => rate(from, node));
       return rates.includes(null) ? null : rates.reduce<number>((sum, value) => sum + (value ?? 0), 0);
@@ -55,6 +48,14 @@ function usePipeline(id: string, members: readonly string[], everyMs: number): L
     readAt: readTimes.length === 0 ? null : Math.min(...readTimes),
     isRunning: answers.some(({ executing }) => executing),
   };
+}
+
+/** Collects the entries of successive renders. `add` must return the same list if it has that entry already. */
+function useHistory<T>(entry: T | null, add: (history: readonly T[], entry: T) => readonly T[]): readonly T[] {
+  const [before, keep] = useState<readonly T[]>([]);
+  const history = entry === null ? before : add(before, entry);
+  if (history !== before) keep(history);
+  return history;
 }
 
 export interface MemberCounters {

@@ -42,7 +42,7 @@ export function TopologyActions({ canOpenInspector }: { readonly canOpenInspecto
         </Button>
       )}
       {!isInspectorOpen && !canBreak && canOpenInspector && (
-        <Button icon={PanelRightOpen} onClick={() => setInspector(true, isNarrow)}>
+        <Button icon={PanelRightOpen} onClick={() => setInspector({ isOpen: true, isNarrow })}>
           {isLab ? 'Details' : 'Problems'}
         </Button>
       )}

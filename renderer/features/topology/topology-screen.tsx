@@ -88,19 +88,7 @@ function ClusterScreen(): ReactElement {
   // Measure the map separately. It is shorter than its container when the scenario card is shown as a strip below it.
   const mapSize = useSize(map);
   const { isNarrow, isSlim } = useFrame();
-  const isInspectorOpen = useInspectorOpen();
-  const canBreak = useCanBreak();
-
-  const leastHeight = isSlim ? slimLowBelow : lowBelow;
-  const isLow = size !== null && size.height < leastHeight;
-
-  // A low map needs its full width, so it hides the inspector. There are two exceptions: an inspector with the fault
-  // switches, and one in a narrow window, where it is open only if the user has opened it.
-  const hidesInspector = isLow && !canBreak && !isNarrow;
-  const isInspectorShown = isInspectorOpen && !hidesInspector;
-
-  const suitsTwoColumns = size !== null && size.height < twoColumns.belowHeight && size.width >= twoColumns.fromWidth;
-  const isWide = canBreak && isInspectorShown && suitsTwoColumns;
+  const { isLow, isInspectorShown, isWide } = useInspectorLayout(size);
   const ShownMap = useIsOverview() ? ServerMap : FittedMap;
   const areOriginals = useAreOriginals();
 
@@ -139,6 +127,23 @@ function ClusterScreen(): ReactElement {
       </div>
     </>
   );
+}
+
+/** Whether the inspector is shown beside a map of this area, and whether it is wide enough for two columns. */
+function useInspectorLayout(area: Size | null) {
+  const { isNarrow, isSlim } = useFrame();
+  const isInspectorOpen = useInspectorOpen();
+  const hasFaultSwitches = useCanBreak();
+
+  const leastHeight = isSlim ? slimLowBelow : lowBelow;
+  const isLow = area !== null && area.height < leastHeight;
+
+  // A low map needs its full width. In a narrow window, the inspector is open only if the user has opened it.
+  const hidesInspector = isLow && !hasFaultSwitches && !isNarrow;
+  const isInspectorShown = isInspectorOpen && !hidesInspector;
+
+  const suitsTwoColumns = area !== null && area.height < twoColumns.belowHeight && area.width >= twoColumns.fromWidth;
+  return { isLow, isInspectorShown, isWide: hasFaultSwitches && isInspectorShown && suitsTwoColumns };
 }
 
 function FittedMap({ size: { width, height } }: { readonly size: Size }): ReactElement {

@@ -16,11 +16,12 @@ import { useDockSize } from './use-dock-size.ts';
 export function Dock(): ReactElement {
   const box = useRef<HTMLElement>(null);
   const dockTabs = useDockTabs();
-  const active = useSession((state) => state.dockTab);
-  const pane = dockTabs.find(({ id }) => id === active) ?? dockTabs[0];
+  const chosenTab = useSession((state) => state.dockTab);
+  const pane = dockTabs.find(({ id }) => id === chosenTab) ?? dockTabs[0];
+  const shownTab = pane?.id ?? chosenTab;
 
   // If the chosen tab is a timeline that this cluster lacks, the dock stays closed unless it is maximised.
-  const lacksChosenTab = active === 'timeline' && pane?.id !== 'timeline';
+  const lacksChosenTab = chosenTab === 'timeline' && pane?.id !== 'timeline';
   const isOpen = useSession(
     (state) => state.panes[state.screen].isDockOpen && (state.isDockMaximised || !lacksChosenTab),
   );
@@ -42,14 +43,14 @@ export function Dock(): ReactElement {
     >
       {/* The screen's own heading is hidden with the screen. */}
       {isMaximised && <h1 className="sr-only">{pane?.name}</h1>}
-      {isOpen && !isMaximised && <DockEdge box={box} tab={active} />}
+      {isOpen && !isMaximised && <DockEdge box={box} tab={chosenTab} />}
       <div
         className={classes(
           '@container flex h-(--kl-h-docktabs) shrink-0 items-center gap-0.5 pr-2.5 pl-3',
           isOpen && 'border-b border-line-1',
         )}
       >
-        <DockTabs isOpen={isOpen} active={pane?.id ?? active} />
+        <DockTabs isOpen={isOpen} active={shownTab} />
         <div className="ml-auto flex min-w-0 items-center gap-1.5">
           {/* Tools that don't fit scroll, so the dock's own buttons stay visible. The padding is for focus rings. */}
           <div className="relative -m-1 flex min-w-0 items-center gap-1.5 overflow-x-auto p-1 [scrollbar-width:none]">
@@ -72,7 +73,7 @@ export function Dock(): ReactElement {
             iconSize={16}
             aria-label={isOpen ? 'Close dock' : 'Open dock'}
             onClick={() => {
-              session.setState({ isDockMaximised: false, dockTab: pane?.id ?? active });
+              session.setState({ isDockMaximised: false, dockTab: shownTab });
               setPane({ isDockOpen: !isOpen });
             }}
           />

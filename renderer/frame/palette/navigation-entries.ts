@@ -49,7 +49,7 @@ export function memberEntries({ host, replay }: PaletteSources): readonly Palett
 }
 
 /** The screens, their views and the dock's tabs. */
-export function screenEntries(isLab: boolean): readonly PaletteEntry[] {
+export function screenEntries({ isLab }: { readonly isLab: boolean }): readonly PaletteEntry[] {
   const screens = screensFor(isLab);
 
   return [

@@ -32,7 +32,7 @@ function clusterEntries(sources: PaletteSources, groups: readonly PaletteGroup[]
   const isLab = host.connection === null;
 
   const everyCluster = [
-    ...screenEntries(isLab),
+    ...screenEntries({ isLab }),
     ...windowEntries(),
     ...workEntries(sources),
     ...topicEntries(sources),
@@ -70,7 +70,7 @@ function pastEntries(sources: PaletteSources): readonly PaletteEntry[] {
   return [
     ...(replay.isFilm ? [] : [back]),
     ...memberEntries(sources),
-    ...screenEntries(true),
+    ...screenEntries({ isLab: true }),
     ...topicEntries(sources),
     ...alertEntries(sources),
     ...linkEntries(sources),

@@ -18,12 +18,12 @@ test.each([
   ['partition, 2 and 1 of 3', 'suspect', hostWith(thirdCutOff)],
   ['three clusters', 'suspect', hostWith((number) => ({ clusterId: `cluster-${number}` }))],
 ])('the status is %s', (text, shape, host) => {
-  expect(clusterStatus(host, false)).toEqual({ text, shape });
+  expect(clusterStatus(host, { isShort: false })).toEqual({ text, shape });
 });
 
 test('a crashed member stops counting before the others have noticed', () => {
   const host = hostWith((number) => (number === 2 ? { process: 'crashed' } : {}));
-  expect(clusterStatus(host, false).text).toBe('2 of 3 alive');
+  expect(clusterStatus(host, { isShort: false }).text).toBe('2 of 3 alive');
 });
 
 test.each([
@@ -31,5 +31,5 @@ test.each([
   [true, '3 of 3 alive'],
 ])('with isShort %s, a cluster that is not initialized is %s', (isShort, text) => {
   const host = hostWith(() => ({ clusterState: 'uninitialized' }));
-  expect(clusterStatus(host, isShort).text).toBe(text);
+  expect(clusterStatus(host, { isShort }).text).toBe(text);
 });

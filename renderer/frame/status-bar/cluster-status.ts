@@ -16,7 +16,7 @@ export const unknownStatus: ClusterStatus = { text: 'status unknown', shape: 'un
  * Such as `2 of 3 alive`, `partition, 2 and 1 of 3` or `0 of 3 running`. Unless it `isShort`, the text begins with
  * the state of a cluster that is not initialized.
  */
-export function clusterStatus(host: HostState | null, isShort: boolean): ClusterStatus {
+export function clusterStatus(host: HostState | null, { isShort }: { readonly isShort: boolean }): ClusterStatus {
   if (host === null || host.members.length === 0) return { text: 'no members', shape: 'unknown' };
 
   const members = allMembers(host);

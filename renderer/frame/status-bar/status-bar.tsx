@@ -63,7 +63,7 @@ function PastFacts(): ReactElement {
   const at = useMoment((moment) => moment.at) ?? 0;
   const { replay } = useLab().feed;
   const behind = span(usePresent() - at);
-  const text = useWorldNow(({ host }) => clusterStatus(host, true).text);
+  const text = useWorldNow(({ host }) => clusterStatus(host, { isShort: true }).text);
   const faults = useWorldNow(({ host }) => host?.faults.length ?? 0);
 
   return (
@@ -186,7 +186,7 @@ function TrafficFacts(): ReactElement {
 
 /** The cluster's status, unless what is known of it is too old. */
 function ClusterFact({ isShort }: { readonly isShort: boolean }): ReactElement {
-  const lastKnown = useWorld(useShallow(({ host }) => clusterStatus(host, isShort)));
+  const lastKnown = useWorld(useShallow(({ host }) => clusterStatus(host, { isShort })));
   const isStale = useStaleFor() !== null;
   const { text, shape } = isStale ? unknownStatus : lastKnown;
 

@@ -91,7 +91,7 @@ export function useDrafts(): ReadonlyMap<string, Draft> {
 const keyOf = (cluster: string, name: string): string => `${cluster}\n${name}`;
 
 /** `name` identifies the task, template or file, and `saved` is its text on the members. */
-export function useDraft(name: string, saved: string, isKept = false): DraftState {
+export function useDraft(name: string, saved: string, { isKept = false } = {}): DraftState {
   const key = keyOf(
     useSession((state) => state.cluster),
     name,
@@ -129,7 +129,12 @@ export function draftSavedAs(cluster: string, sent: NamedText, saved: NamedText)
 }
 
 /** Edits a draft from outside the screen that shows it. Starts from `saved` if there is no draft yet. */
-export function changeDraft(name: string, saved: string, change: (text: string) => string, isKept = false): void {
+export function changeDraft(
+  name: string,
+  saved: string,
+  change: (text: string) => string,
+  { isKept = false } = {},
+): void {
   const key = keyOf(session.getState().cluster, name);
   keep(key, change(drafts.getState()[key]?.text ?? saved), saved, isKept);
 }

@@ -15,7 +15,7 @@ export function useAreSwitchesShown(): boolean {
   return useSession((state) => state.inspectorTab === 'faults') && isOpen && canBreak;
 }
 
-export function setInspector(isOpen: boolean, isNarrow: boolean): void {
+export function setInspector({ isOpen, isNarrow }: { readonly isOpen: boolean; readonly isNarrow: boolean }): void {
   if (isNarrow) session.setState({ isDrawerOpen: isOpen });
   else setPane({ isInspectorOpen: isOpen });
 }
@@ -23,5 +23,5 @@ export function setInspector(isOpen: boolean, isNarrow: boolean): void {
 export function toggleInspector(): void {
   const { isDrawerOpen, panes, screen } = session.getState();
   const isNarrow = window.innerWidth < narrowBelow;
-  setInspector(isNarrow ? !isDrawerOpen : !panes[screen].isInspectorOpen, isNarrow);
+  setInspector({ isOpen: isNarrow ? !isDrawerOpen : !panes[screen].isInspectorOpen, isNarrow });
 }

@@ -2,14 +2,17 @@
 import { parseSelect } from '../../../member/influx/influxql/parse.ts';
 import { isSubquery, type Expression, type SelectStatement } from '../../../member/influx/influxql/tree.ts';
 import { inputShapes } from '../../../member/pipeline/check/shapes.ts';
-import { noNames } from '../../../member/pipeline/editing/data-names.ts';
-import { lambdasOf, partsOf } from '../../../member/pipeline/graph/node-lambdas.ts';
+import { noNames as noKnownData } from '../../../member/pipeline/editing/data-names.ts';
+import { lambdasOf, partsOf as lambdaParts } from '../../../member/pipeline/graph/node-lambdas.ts';
 import type { PipelineNode } from '../../../member/pipeline/graph/node.ts';
 import { FromNode } from '../../../member/pipeline/nodes/from.ts';
 import { GroupByNode } from '../../../member/pipeline/nodes/group-by.ts';
 import { QueryNode } from '../../../member/pipeline/nodes/query/query.ts';
 import type { RealField, RealSeries } from '../../../member/authoring/drill/real-series.ts';
 import { madeUp } from '../../../member/authoring/drill/incidents.ts';
+
+type LambdaComparison = Extract<ReturnType<typeof lambdaParts>[number], { kind: 'binary' }>;
+type QueryComparison = Extract<Expression, { kind: 'binary' }>;
 
 interface Names {
   readonly tags: Map<string, string>;
@@ -22,21 +25,7 @@ export function assumedSeries(
   { db, rp, name }: Pick<RealSeries, 'db' | 'rp' | 'name'>,
   values: readonly number[],
 ): readonly RealSeries[] {
-  const names: Names = { tags: new Map(), fields: new Map() };
-  const inputOf = inputShapes(nodes, noNames);
-  const isBatch = nodes.some((node) => node instanceof QueryNode);
-
-  for (const node of nodes) {
-    for (const tag of groupTags(node)) addGroup(names, tag);
-
-    const select = node instanceof QueryNode ? parseSelect(node.query) : null;
-    if (select?.ok === true) addQuery(names, select.value);
-
-    // A field that an earlier node has made is not in the data. A closed input has only such fields.
-    const { isClosed, fields: madeFields } = inputOf(node);
-    if (!isBatch && !isClosed) addNode(names, node, (field) => !madeFields.has(field));
-  }
-
+  const names = namesReadBy(nodes);
   const namedFields = [...names.fields].filter(([field]) => !names.tags.has(field));
   const fieldTypes = namedFields.length > 0 ? namedFields : [['value', 'float'] as const];
 
@@ -56,6 +45,26 @@ export function assumedSeries(
   }));
 }
 
+/** The tags and fields that the script expects in its data. */
+function namesReadBy(nodes: readonly PipelineNode[]): Names {
+  const names: Names = { tags: new Map(), fields: new Map() };
+  const inputOf = inputShapes(nodes, noKnownData);
+  const isStream = !nodes.some((node) => node instanceof QueryNode);
+
+  for (const node of nodes) {
+    for (const tag of groupTags(node)) addTag(names, tag);
+
+    const select = node instanceof QueryNode ? parseSelect(node.query) : null;
+    if (select?.ok === true) addQuery(names, select.value);
+
+    // Earlier nodes may have computed some of this node's fields, or all of them, as `mean()` does.
+    const { fields: computed, isClosed: areAllComputed } = inputOf(node);
+    if (isStream && !areAllComputed) addNode(names, node, (name) => !computed.has(name));
+  }
+
+  return names;
+}
+
 function fieldValue(type: RealField['type'], number: number): RealField['value'] {
   if (type === 'string') return 'normal';
   return type === 'bool' ? number > 0 : number;
@@ -73,7 +82,7 @@ function groupTags(node: PipelineNode): readonly string[] {
 }
 
 /** Adds a tag with a made-up value, unless a filter has already given it one. */
-function addGroup({ tags }: Names, tag: string): void {
+function addTag({ tags }: Names, tag: string): void {
   if (!tags.has(tag)) tags.set(tag, madeUp);
 }
 
@@ -82,46 +91,58 @@ function addField({ fields }: Names, name: string, type: RealField['type'] = 'fl
   if (type !== 'float' || !fields.has(name)) fields.set(name, type);
 }
 
-/**
- * Adds the names that a node reads from the data (`isRaw`). A name that is compared with a text is taken for a tag
- * in a filter, and for a string field anywhere else.
- */
-function addNode(names: Names, node: PipelineNode, isRaw: (field: string) => boolean): void {
-  if ('field' in node && typeof node.field === 'string' && isRaw(node.field)) addField(names, node.field);
-  const isFilter = node.kind === 'from' || node.kind === 'where';
+/** Adds the names that a stream's node reads from the data. */
+function addNode(names: Names, node: PipelineNode, isInData: (name: string) => boolean): void {
+  if ('field' in node && typeof node.field === 'string' && isInData(node.field)) addField(names, node.field);
 
-  for (const part of lambdasOf(node).flatMap((lambda) => partsOf(lambda))) {
-    if (part.kind === 'reference' && part.name !== 'time' && isRaw(part.name)) addField(names, part.name);
-    if (part.kind !== 'binary' || part.left.kind !== 'reference' || !isRaw(part.left.name)) continue;
-
-    const { left, operator, right } = part;
-    if (right.kind === 'bool') addField(names, left.name, 'bool');
-    if (right.kind !== 'string' && right.kind !== 'regex') continue;
-
-    if (!isFilter) addField(names, left.name, 'string');
-    else if (operator === '==' && right.kind === 'string') names.tags.set(left.name, right.value);
-    else addGroup(names, left.name);
+  for (const part of lambdasOf(node).flatMap((lambda) => lambdaParts(lambda))) {
+    if (part.kind === 'reference' && part.name !== 'time' && isInData(part.name)) addField(names, part.name);
+    if (part.kind === 'binary' && part.left.kind === 'reference' && isInData(part.left.name))
+      addLambdaComparison(names, part.left.name, part, node);
   }
 }
 
-function partsIn(expression: Expression | undefined): readonly Expression[] {
+/** As in `"host" == 'web-1'`. A name that is compared with a text is a tag in a filter, and a field anywhere else. */
+function addLambdaComparison(
+  names: Names,
+  name: string,
+  { operator, right }: LambdaComparison,
+  node: PipelineNode,
+): void {
+  const isText = right.kind === 'string' || right.kind === 'regex';
+  const isFilter = node.kind === 'from' || node.kind === 'where';
+
+  if (right.kind === 'bool') addField(names, name, 'bool');
+  else if (isFilter && right.kind === 'string' && operator === '==') names.tags.set(name, right.value);
+  else if (isFilter && isText) addTag(names, name);
+  else if (isText) addField(names, name, 'string');
+}
+
+/** The names, values and comparisons in an expression of InfluxQL. */
+function queryParts(expression: Expression | undefined): readonly Expression[] {
   if (expression === undefined) return [];
-  if (expression.kind === 'paren' || expression.kind === 'negated') return partsIn(expression.inner);
-  if (expression.kind === 'binary') return [expression, ...partsIn(expression.left), ...partsIn(expression.right)];
-  return expression.kind === 'call' ? expression.args.flatMap(partsIn) : [expression];
+  if (expression.kind === 'paren' || expression.kind === 'negated') return queryParts(expression.inner);
+  if (expression.kind === 'binary')
+    return [expression, ...queryParts(expression.left), ...queryParts(expression.right)];
+  return expression.kind === 'call' ? expression.args.flatMap(queryParts) : [expression];
 }
 
 /** Adds the names that a query reads. With subqueries, only those read fields from the data. */
 function addQuery(names: Names, { fields, condition, dimensions, sources }: SelectStatement): void {
   const inner = sources.filter(isSubquery);
   for (const subquery of inner) addQuery(names, subquery);
-  for (const dimension of dimensions) if (dimension.kind === 'reference') addGroup(names, dimension.name);
+  for (const dimension of dimensions) if (dimension.kind === 'reference') addTag(names, dimension.name);
   if (inner.length > 0) return;
 
-  for (const part of [...fields.map(({ expression }) => expression), condition].flatMap(partsIn)) {
+  for (const part of [...fields.map(({ expression }) => expression), condition].flatMap(queryParts)) {
     if (part.kind === 'reference' && part.name !== 'time') addField(names, part.name);
-    if (part.kind !== 'binary' || part.left.kind !== 'reference' || part.left.name === 'time') continue;
-    if (part.right.kind === 'string' && part.operator === '=') names.tags.set(part.left.name, part.right.value);
-    else if (part.right.kind === 'string' || part.right.kind === 'regex') addGroup(names, part.left.name);
+    if (part.kind === 'binary' && part.left.kind === 'reference' && part.left.name !== 'time')
+      addQueryComparison(names, part.left.name, part);
   }
+}
+
+/** As in `host = 'web-1'`. A name that is compared with a text is a tag. */
+function addQueryComparison(names: Names, name: string, { operator, right }: QueryComparison): void {
+  if (right.kind === 'string' && operator === '=') names.tags.set(name, right.value);
+  else if (right.kind === 'string' || right.kind === 'regex') addTag(names, name);
 }

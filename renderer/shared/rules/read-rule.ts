@@ -28,8 +28,8 @@ export function readRule(statements: readonly StatementNode[], base: Rule): Rule
     return arg?.kind === 'string' ? arg.value : otherwise;
   };
 
-  const duration = (name: string, otherwise: string, at = 0): string => {
-    const arg = argsOf(name)?.[at];
+  const duration = (name: string, otherwise: string, { argument } = { argument: 0 }): string => {
+    const arg = argsOf(name)?.[argument];
     return arg?.kind === 'duration' ? arg.literal : otherwise;
   };
 
@@ -39,11 +39,13 @@ export function readRule(statements: readonly StatementNode[], base: Rule): Rule
   // What the rule calculates. Undefined if the script has no calculation, as in a deadman.
   const take = pointField === undefined ? readCalculation(calls) : 'point';
   const canBeUnaligned = kind === 'threshold' && take !== 'ratio' && take !== 'point';
+  const canBeCounter = take !== undefined && isFromSums(take);
+  const hasCall = (name: string): boolean => argsOf(name) !== undefined;
 
   // A ratio's script sums its divisor first.
   const [whole] = calls.find(({ name }) => name === 'sum')?.args ?? [];
 
-  return {
+  const rule: Rule = {
     ...base,
     kind,
     title: readTitle(statements),
@@ -55,19 +57,27 @@ export function readRule(statements: readonly StatementNode[], base: Rule): Rule
     take: take ?? base.take,
     field: take === undefined ? base.field : text(nodeOf(take), pointField ?? ''),
     whole: take === 'ratio' && whole?.kind === 'string' ? whole.value : base.whole,
-    isCounter: take !== undefined && isFromSums(take) ? argsOf('difference') !== undefined : base.isCounter,
+    isCounter: canBeCounter ? hasCall('difference') : base.isCounter,
     over: duration('period', base.over),
     every: duration('every', base.every),
-    isAligned: canBeUnaligned ? argsOf('align') !== undefined : base.isAligned,
+    isAligned: canBeUnaligned ? hasCall('align') : base.isAligned,
     ago: duration('shift', base.ago),
-    silence: duration('deadman', base.silence, 1),
+    silence: duration('deadman', base.silence, { argument: 1 }),
     expectData: kind === 'deadman' ? base.expectData : readExpectData(statements),
-    ...(kind === 'threshold' ? { limits: readLimits(statements, calls, base) } : {}),
-    ...(kind === 'relative' ? readChange(statements, calls) : {}),
-    onlyChanges: argsOf('stateChangesOnly') !== undefined,
+    onlyChanges: hasCall('stateChangesOnly'),
     message: text('message', ''),
     topic: text('topic', ''),
   };
+
+  if (kind === 'threshold') return { ...rule, limits: readLimits(statements, calls, base) };
+  if (kind === 'relative') return { ...rule, ...readChange(statements, calls) };
+  return rule;
+}
+
+/** The expression of the lambda that a call begins with. */
+function conditionOf(call: CallNode | undefined): Node | undefined {
+  const [lambda] = call?.args ?? [];
+  return lambda?.kind === 'lambda' ? lambda.expression : undefined;
 }
 
 function readKind(calls: readonly CallNode[]): Rule['kind'] {
@@ -77,8 +87,7 @@ function readKind(calls: readonly CallNode[]): Rule['kind'] {
 
 /** The field in `|where(lambda: isPresent("field"))`, with which a rule for each point begins. */
 function requiredField(calls: readonly CallNode[]): string | undefined {
-  const [lambda] = calls.findLast(({ name }) => name === 'where')?.args ?? [];
-  const test = lambda?.kind === 'lambda' ? lambda.expression : undefined;
+  const test = conditionOf(calls.findLast(({ name }) => name === 'where'));
   const [field] = test?.kind === 'call' && test.name === 'isPresent' ? test.args : [];
   return field?.kind === 'reference' ? field.name : undefined;
 }
@@ -111,8 +120,7 @@ function readTitle([first]: readonly StatementNode[]): string {
 /** Reads the tag filter from the `from` node. It is the script's first `.where()` property. */
 function readFilter(calls: readonly CallNode[]): Rule['only'] {
   const call = calls.find(({ name, callKind }) => name === 'where' && callKind === 'property');
-  const [lambda] = call?.args ?? [];
-  const condition = lambda?.kind === 'lambda' ? lambda.expression : undefined;
+  const condition = conditionOf(call);
   if (condition?.kind !== 'binary') return null;
 
   const { left, operator, right } = condition;
@@ -147,8 +155,7 @@ function readNumber(node: Node): number | null {
 
 function readLimits(statements: readonly StatementNode[], calls: readonly CallNode[], base: Rule): Rule['limits'] {
   const limit = (level: RuleLevel): Limit => {
-    const [lambda] = calls.find(({ name }) => name === level)?.args ?? [];
-    const condition = lambda?.kind === 'lambda' ? lambda.expression : undefined;
+    const condition = conditionOf(calls.find(({ name }) => name === level));
     const is = comparisons.find((comparison) => condition?.kind === 'binary' && condition.operator === comparison);
     return { is: is ?? base.limits[level].is, value: declaredNumber(statements, level) };
   };

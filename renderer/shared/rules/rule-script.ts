@@ -49,7 +49,7 @@ export function ruleOf(script: string, base: Rule): Rule | null {
   const written = scriptOf(rule);
 
   // Release 0.6.0 wrote a ratio differently.
-  const accepted = [written, written.replace(ratio, oldRatio)];
+  const accepted = [written, written.replace(ratioNodes, oldRatioNodes)];
   return accepted.map(canonical).includes(canonical(script)) ? rule : null;
 }
 
@@ -60,22 +60,26 @@ export function ruleOf(script: string, base: Rule): Rule | null {
  */
 function canonical(script: string): string | null {
   const parsed = parseScript(script);
+  if (!parsed.ok) return null;
+
+  const withoutShownFields = formatProgram(parsed.value).replace(shownFieldsPattern(), '');
+  const wholeNumberVar = /^(var \w+ = -?\d+)$/gm;
+  return withoutShownFields.replaceAll(wholeNumberVar, '$1.0');
+}
+
+/** Matches the node that `shownFields` writes. */
+function shownFieldsPattern(): RegExp {
   const rounded = String.raw`floor\(float\("\w+"\) \* (10+\.0) \+ 0\.5\) / \1`;
   const limit = String.raw`(?:warn|crit|if\("\w+" \S+ crit, crit, warn\))`;
-  const shown = new RegExp(
+  return new RegExp(
     String.raw`(?<!\s)\s*\|eval\(lambda: ${rounded}, lambda: ${limit}\)\s*\.as\('rounded', 'limit'\)\s*\.keep\(\)`,
   );
-
-  return parsed.ok
-    ? formatProgram(parsed.value)
-        .replace(shown, '')
-        .replaceAll(/^(var \w+ = -?\d+)$/gm, '$1.0')
-    : null;
 }
 
 const bodies: Readonly<Record<Rule['kind'], (rule: Rule) => string>> = {
-  threshold: (rule) => varLines(rule) + valueNodes(rule, '') + alertNode(rule),
-  relative: (rule) => varLines(rule) + valueNodes(rule, 'var now = ') + changeSinceEarlier(rule) + alertNode(rule),
+  threshold: (rule) => varLines(rule) + valueNodes(rule) + alertNode(rule),
+  relative: (rule) =>
+    varLines(rule) + valueNodes(rule, { assignment: 'var now = ' }) + changeSinceEarlier(rule) + alertNode(rule),
   deadman: (rule) => `stream
 ${fromNode(rule)}    |deadman(0.0, ${rule.silence})
 ${idAndMessage(rule)}${sendingLines(rule)}`,
@@ -134,10 +138,12 @@ function levelLines(rule: Rule): string {
 /** Adds the fields `rounded` and `limit`, if the message shows them. The value gets two decimals, or more for small limits. */
 function shownFields(rule: Rule): string {
   const used = usedLevels(rule);
-  if (used.length === 0 || !/\.Fields "(?:rounded|limit)"/.test(rule.message)) return '';
+  const areInMessage = /\.Fields "(?:rounded|limit)"/.test(rule.message);
+  if (used.length === 0 || !areInMessage) return '';
 
   const smallest = Math.min(1, ...used.map((level) => Math.abs(amountOf(rule, level) || 1)));
-  const scale = floatText(10 ** Math.min(12, 2 - Math.floor(Math.log10(smallest))));
+  const decimals = Math.min(12, 2 - Math.floor(Math.log10(smallest)));
+  const scale = floatText(10 ** decimals);
   const rounded = `floor(float(${comparedField(rule)}) * ${scale} + 0.5) / ${scale}`;
   const limit = used.length === 1 ? used[0] : `if(${breach(rule, 'crit')}, crit, warn)`;
   return `    ${evalNode(rounded, limit)}
@@ -151,22 +157,22 @@ function floatText(value: number): string {
   return text.includes('.') ? text : `${text}.0`;
 }
 
-/** The statements that compute the field `value`. The last one begins with `head`. */
-function valueNodes(rule: Rule, head: string): string {
+/** The statements that compute the field `value`. The last one begins with `assignment`. */
+function valueNodes(rule: Rule, { assignment } = { assignment: '' }): string {
   const { take, field, whole, over } = rule;
   const stream = `stream\n${fromNode(rule)}`;
-  if (take === 'point') return head + stream + eachPoint(field);
+  if (take === 'point') return assignment + stream + eachPoint(field);
   if (take === 'ratio')
     return `var data = ${stream}
 var whole = data
 ${windowNodes(rule, whole)}
-${head}data
+${assignment}data
 ${windowNodes(rule, field)}    |join(whole)
         .as('part', 'whole')
-${ratio}`;
+${ratioNodes}`;
 
   const perSecond = take === 'rate' ? valueNode(`float("value") / ${floatText(secondsOf(over))}`) : '';
-  return `${head}${stream}${windowNodes(rule, field)}${perSecond}`;
+  return `${assignment}${stream}${windowNodes(rule, field)}${perSecond}`;
 }
 
 function eachPoint(field: string): string {
@@ -179,11 +185,11 @@ function valueNode(expression: string): string {
 }
 
 /** A divisor of 0 counts as tiny, so that failures without any success exceed every limit. 0 of 0 has no value. */
-const ratio = `    |where(lambda: float("part.value") != 0.0 OR float("whole.value") != 0.0)
+const ratioNodes = `    |where(lambda: float("part.value") != 0.0 OR float("whole.value") != 0.0)
 ${valueNode('100.0 * float("part.value") / if(float("whole.value") == 0.0, 0.000001, float("whole.value"))')}`;
 
-/** The form of 0.6.0 wrote this. Such a script still opens as a form, and gets `ratio` with its next change. */
-const oldRatio = `    |where(lambda: float("whole.value") != 0.0)
+/** The form of 0.6.0 wrote this. Such a script still opens as a form, and gets `ratioNodes` with its next change. */
+const oldRatioNodes = `    |where(lambda: float("whole.value") != 0.0)
 ${valueNode('100.0 * float("part.value") / float("whole.value")')}`;
 
 const hasCounters = ({ kind, take, isCounter }: Rule): boolean => kind !== 'deadman' && isFromSums(take) && isCounter;

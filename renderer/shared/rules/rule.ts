@@ -153,12 +153,16 @@ export function followingLimits({ warn, crit }: Rule['limits']): Rule['limits'] 
   return crit.value === null ? { warn, crit: { ...crit, is: warn.is } } : { warn, crit };
 }
 
-/** Changes the rule's times, and chooses how often it is tested. Consecutive windows overlap, if whole seconds allow. */
-export function withTimes(rule: Rule, times: Partial<Pick<Rule, 'over' | 'ago'>> = {}): Rule {
-  const { over, ago } = { ...rule, ...times };
-  const seconds = secondsOf(over);
-  const half = seconds % 2 === 0 && seconds > 0 ? durationOf(seconds / 2) : over;
-  return { ...rule, over, ago, every: rule.kind === 'relative' ? dividingStep(ago, half) : half };
+/** Changes the rule's times, and with them how often it is tested. */
+export function withTimes(rule: Rule, times: Partial<Pick<Rule, 'over' | 'ago'>>): Rule {
+  return withFittingStep({ ...rule, ...times });
+}
+
+/** Chooses how often the rule is tested. Consecutive windows overlap, if whole seconds allow. */
+export function withFittingStep(rule: Rule): Rule {
+  const seconds = secondsOf(rule.over);
+  const half = seconds % 2 === 0 && seconds > 0 ? durationOf(seconds / 2) : rule.over;
+  return { ...rule, every: rule.kind === 'relative' ? dividingStep(rule.ago, half) : half };
 }
 
 /** Whether a window of a relative rule ends exactly `ago` before each other one. */
@@ -185,7 +189,7 @@ export function withKind(rule: Rule, kind: RuleKind): Rule {
   const isUsual = [usualMessages[rule.kind], plainMessage].includes(rule.message);
   const take = kind === 'relative' && rule.take === 'point' ? 'mean' : rule.take;
   const changed = { ...rule, kind, take, message: isUsual ? usualMessages[kind] : rule.message };
-  return kind === rule.kind ? changed : withTimes(changed);
+  return kind === rule.kind ? changed : withFittingStep(changed);
 }
 
 /** Until a threshold is entered, the comparisons follow the field: little is bad for what is free, and much for the rest. */

@@ -94,24 +94,30 @@ export function incidentFor(
   if (!models.ok) return models;
 
   const lacksOwnGroup = models.value.length === 0;
-  if (lacksOwnGroup) return err(sharedGroup);
+  if (lacksOwnGroup) return err(sharedGroupRefusal);
 
   const firing = findFiringChange(task, models.value.slice(0, mostSeries));
   if (!firing.ok) return firing;
 
-  const { model, incident, firesAtOnce } = firing.value;
+  const { model } = firing.value;
+  const place = { db: model.db, rp: model.rp };
   const replacesReal = arrived.includes(model);
-  const end = replacesReal ? null : recoverySeries(task, model, tasks);
+  if (replacesReal) return ok({ ...named, place, raise: firingSeries(firing.value), end: null });
 
-  // A deadman, or a rule on a change, must first see the new series as it normally is.
-  const needsLead = !replacesReal && (hasDeadman(task) || !firesAtOnce);
+  return ok({ ...named, place, raise: newFiringSeries(task, firing.value), end: recoverySeries(task, model, tasks) });
+}
+
+function firingSeries({ model, incident }: FiringChange): string {
+  return seriesSteps(model, (field) => incidentStep(field, incident));
+}
+
+/** For a series that the task has never seen. A deadman, or a rule on a change, must first see its normal values. */
+function newFiringSeries(task: Compiled, firing: FiringChange): string {
+  const { model, incident, firesAtOnce } = firing;
+  if (firesAtOnce && !hasDeadman(task)) return firingSeries(firing);
+
   const leadSeconds = delaySeconds(task) + 3 * model.everySeconds;
-  const raise = seriesSteps(model, (field) => {
-    const bad = incidentStep(field, incident);
-    return needsLead ? `${stepOf(field)} for ${leadSeconds}s, ${bad}` : bad;
-  });
-
-  return ok({ ...named, place: { db: model.db, rp: model.rp }, raise, end });
+  return seriesSteps(model, (field) => `${stepOf(field)} for ${leadSeconds}s, ${incidentStep(field, incident)}`);
 }
 
 /** A rule that fits the form needs no search. Null for any other task. */
@@ -156,27 +162,35 @@ function findFiringChange(
 
 /** Takes the first model whose normal values are OK, and the first alert that an incident of it can fire. */
 function searchModels(players: readonly Player[], models: readonly RealSeries[]): Result<FiringChange, string> {
-  const model = models.find((candidate) => {
-    const calm = players.map((player) => player.play([candidate]));
-    return calm.some(({ flow }) => flow.points > 0) && !calm.some(({ wasFiring }) => wasFiring);
-  });
+  const model = models.find((candidate) => arrivesAsOk(players, candidate));
   if (model === undefined) return err('no simulated point gets through to its alert at the level OK');
 
   let refusal = 'none of the values that the lab has tried reaches its condition';
 
   for (const player of players) {
-    const hit = findIncident(player, [model], proposeIncidents(player.path, [model], 'wide'), true);
+    const prefersLasting = true;
+    const hit = findIncident(player, [model], proposeIncidents(player.path, [model], 'wide'), prefersLasting);
     if (hit === undefined) continue;
 
     const { incident, played } = hit;
     // If no alert's group has the made-up tag value, the made-up points fall into the same alert as the real ones.
     const isShared = Object.values(model.tags).includes(madeUp) && !played.groups.some((id) => id.includes(madeUp));
-    if (!isShared) return ok({ model, incident, firesAtOnce: player.play([model], incident, { before: 0 }).level > 0 });
+    if (isShared) {
+      refusal = sharedGroupRefusal;
+      continue;
+    }
 
-    refusal = sharedGroup;
+    const withoutLead = player.play([model], incident, { before: 0 });
+    return ok({ model, incident, firesAtOnce: withoutLead.level > 0 });
   }
 
   return err(refusal);
+}
+
+/** Whether the model's normal values get through to an alert node, and fire none. */
+function arrivesAsOk(players: readonly Player[], model: RealSeries): boolean {
+  const runs = players.map((player) => player.play([model]));
+  return runs.some(({ flow }) => flow.points > 0) && !runs.some(({ wasFiring }) => wasFiring);
 }
 
 /** The step of one field during an incident. */
@@ -187,7 +201,7 @@ function incidentStep(field: RealField, { changes }: Incident): string {
   return stepOf(change === undefined ? field : { ...field, perSecond: 0, ...change });
 }
 
-const sharedGroup =
+const sharedGroupRefusal =
   'simulated points would share one alert with your real ones, which would end it at once. Give it one alert for each value of a tag';
 
 const hasDeadman = ({ definition }: Compiled): boolean => definition.nodes.some((node) => node instanceof StatsNode);
@@ -221,15 +235,19 @@ function realModels(
   const replaceable = ranked.filter((series) => isFollowing && !isSample(series));
   if (replaceable.length > 0) return replaceable;
 
-  // A copy with other tag values gets an alert of its own. Only tags that the script doesn't name are free to change.
-  return ranked.slice(0, mostSeries).flatMap((series) => {
-    const free = Object.keys(series.tags).filter((tag) => !isNamed(series.tags[tag] ?? ''));
-    const choices = free.length === 0 ? [] : [free, ...free.map((tag) => [tag])];
-    return choices.map((tags) => ({
-      ...series,
-      tags: { ...series.tags, ...Object.fromEntries(tags.map((tag) => [tag, madeUp])) },
-    }));
+  return ranked.slice(0, mostSeries).flatMap((series) => madeUpCopies(series, isNamed));
+}
+
+/** Copies with other tag values, which get alerts of their own. A value that the script names stays. */
+function madeUpCopies(series: RealSeries, isNamed: (value: string) => boolean): readonly RealSeries[] {
+  const freeTags = Object.keys(series.tags).filter((tag) => !isNamed(series.tags[tag] ?? ''));
+  if (freeTags.length === 0) return [];
+
+  const withMadeUp = (tags: readonly string[]): RealSeries => ({
+    ...series,
+    tags: { ...series.tags, ...Object.fromEntries(tags.map((tag) => [tag, madeUp])) },
   });
+  return [withMadeUp(freeTags), ...freeTags.map((tag) => withMadeUp([tag]))];
 }
 
 /** How long a change takes to get through a task's windows and queries. */

@@ -47,7 +47,7 @@ export function CloseInspector(): ReactElement {
       icon={PanelRightClose}
       iconSize={16}
       aria-label="Close inspector"
-      onClick={() => setInspector(false, isNarrow)}
+      onClick={() => setInspector({ isOpen: false, isNarrow })}
       className="ml-auto"
     />
   );

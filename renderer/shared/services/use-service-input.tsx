@@ -36,7 +36,11 @@ export interface ServiceInput {
 }
 
 /** `formKey` changes when another handler is edited. With `canReplace`, a service that is on is asked for too. */
-export function useServiceInput(handler: HandlerSpec | null, formKey: string, canReplace = false): ServiceInput {
+export function useServiceInput(
+  handler: HandlerSpec | null,
+  formKey: string,
+  { canReplace = false } = {},
+): ServiceInput {
   const api = useMemberApi();
   const members = useHost((host) => host.members);
   const [names, isLab, cluster] = [useMemberNames(), useIsLab(), useSession((state) => state.cluster)];

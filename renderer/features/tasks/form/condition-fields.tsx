@@ -9,6 +9,7 @@ import {
   isFromSums,
   percentileOf,
   withAmount,
+  withFittingStep,
   withKind,
   withTimes,
   type Comparison,
@@ -149,8 +150,8 @@ function LevelWarnings({ rule, set }: RulePartProps): ReactElement {
         {unreachable}
       </p>
       {rule.kind === 'relative' && !hasDividingStep(rule) && (
-        <Button className="col-span-full justify-self-start" onClick={() => set(withTimes(rule))}>
-          Test it every {spaced(withTimes(rule).every)}
+        <Button className="col-span-full justify-self-start" onClick={() => set(withFittingStep(rule))}>
+          Test it every {spaced(withFittingStep(rule).every)}
         </Button>
       )}
       {opposite !== null && (

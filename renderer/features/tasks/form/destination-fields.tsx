@@ -27,6 +27,9 @@ import { ServiceField, WebhookFields } from './service-fields.tsx';
 import { NamesField } from './typed-field.tsx';
 import type { RuleDestination } from './use-destination.ts';
 
+/** The kind of destination that gives the rule no handler of its own. */
+const noHandler = '';
+
 const titleOf = (kind: string): string => handlerKind(kind)?.form.title ?? kind;
 
 interface DestinationProps {
@@ -41,20 +44,24 @@ export function DestinationFields({ of: destination, task }: DestinationProps): 
   const hasService = useHasService();
   const members = useMemberNames();
 
-  // The empty kind gives the rule no handler of its own. That choice is named after whoever gets the alerts anyway.
-  const hasOwnHandler = chosen.kind !== '';
+  const hasOwnHandler = chosen.kind !== noHandler;
   const hasNoOthers = others?.length === 0 && receivers.length === 0;
-  const unnamed = hasNoOthers ? 'Nobody' : 'The topic’s handlers';
-  const usualName = receivers.length > 0 ? receiverNames(receivers) : unnamed;
 
-  const builtInKinds = isLab ? ['', 'inbox'] : [''];
+  const builtInKinds = isLab ? [noHandler, 'inbox'] : [noHandler];
   const serviceKinds = Object.keys(destinationFields).filter((kind) => kind === 'post' || hasService(kind));
   const isSetUpOnSome = service.lacking.length > 0 && service.lacking.length < members.length;
 
-  const options = [...new Set([...builtInKinds, ...serviceKinds, chosen.kind])].map((value) => ({
-    value,
-    name: { '': usualName, inbox: 'The lab’s inbox' }[value] ?? titleOf(value),
-  }));
+  const nameOf = (kind: string): string => {
+    if (kind === 'inbox') return 'The lab’s inbox';
+    if (kind !== noHandler) return titleOf(kind);
+
+    // That choice is named after whoever gets the alerts anyway.
+    if (receivers.length > 0) return receiverNames(receivers);
+    return hasNoOthers ? 'Nobody' : 'The topic’s handlers';
+  };
+
+  const kinds = new Set([...builtInKinds, ...serviceKinds, chosen.kind]);
+  const options = Array.from(kinds, (kind) => ({ value: kind, name: nameOf(kind) }));
 
   const setKind = (kind: string): void => {
     service.discard();
@@ -171,7 +178,7 @@ function DestinationNotes({ of: destination, task, receivers }: DestinationNotes
       )}
       {receivers.length > 0 && topic !== '' && (
         <StepNote icon={Split}>
-          {chosen.kind === ''
+          {chosen.kind === noHandler
             ? `The alerts go through the topic ${topic}.`
             : `The alerts also go to ${receiverNames(receivers)}.`}
         </StepNote>

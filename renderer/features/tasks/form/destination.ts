@@ -20,7 +20,7 @@ export interface DestinationField {
   readonly isWebhook?: boolean;
 }
 
-const serviceField = (key: string, label: string, placeholder = '', isWide = false): DestinationField => ({
+const serviceField = (key: string, label: string, { placeholder = '', isWide = false } = {}): DestinationField => ({
   of: 'service',
   key,
   label,
@@ -28,7 +28,7 @@ const serviceField = (key: string, label: string, placeholder = '', isWide = fal
   isWide,
 });
 const webhook = (key: string, start: string): DestinationField => ({
-  ...serviceField(key, 'Webhook address', `${start}…`, true),
+  ...serviceField(key, 'Webhook address', { placeholder: `${start}…`, isWide: true }),
   isWebhook: true,
 });
 
@@ -40,15 +40,15 @@ export const destinationFields: Readonly<Record<string, readonly DestinationFiel
   ],
   teams: [webhook('channel-url', 'https://')],
   discord: [webhook('url', 'https://discord.com/api/webhooks/')],
-  pagerduty2: [serviceField('routing-key', 'Routing key', '', true)],
-  opsgenie2: [serviceField('api-key', 'API key', '', true)],
+  pagerduty2: [serviceField('routing-key', 'Routing key', { isWide: true })],
+  opsgenie2: [serviceField('api-key', 'API key', { isWide: true })],
   telegram: [
-    serviceField('token', 'Bot token', '', true),
+    serviceField('token', 'Bot token', { isWide: true }),
     { of: 'handler', key: 'chat-id', label: 'Chat ID', placeholder: '' },
   ],
   smtp: [
     { of: 'handler', key: 'to', label: 'To', placeholder: 'ops@example.com', isList: true },
-    serviceField('from', 'From', 'kapacitor@example.com'),
+    serviceField('from', 'From', { placeholder: 'kapacitor@example.com' }),
     serviceField('host', 'Mail server'),
     serviceField('port', 'Port'),
     serviceField('username', 'User'),

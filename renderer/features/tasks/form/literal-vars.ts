@@ -79,16 +79,22 @@ function readLiteral(node: Node, source: string): Pick<ScriptVar, 'type' | 'valu
       const operand = node.operator === '-' ? readLiteral(node.operand, '') : undefined;
       return typeof operand?.value === 'number' ? { type: operand.type, value: -operand.value } : undefined;
     }
-    case 'list': {
-      const items = node.items.flatMap((item) => {
-        if (item.kind === 'star') return { type: 'star', value: '' };
-        return item.kind === 'string' && /^[^,*\s]+$/.test(item.value) ? { type: 'string', value: item.value } : [];
-      });
-      return items.length === node.items.length ? { type: 'list', value: items } : undefined;
-    }
+    case 'list':
+      return readList(node.items);
     default:
       return undefined;
   }
+}
+
+/** A list's field separates its items with commas, so it can edit only `*` and plain words. */
+function readList(nodes: readonly Node[]): Pick<ScriptVar, 'type' | 'value'> | undefined {
+  const items = nodes.flatMap((item) => {
+    if (item.kind === 'star') return { type: 'star', value: '' };
+
+    const isPlainWord = item.kind === 'string' && /^[^,*\s]+$/.test(item.value);
+    return isPlainWord ? { type: 'string', value: item.value } : [];
+  });
+  return items.length === nodes.length ? { type: 'list', value: items } : undefined;
 }
 
 /** The comment lines directly above a declaration. */
@@ -128,10 +134,9 @@ function writeLiteral({ type, value }: Pick<ScriptVar, 'type' | 'value'>): strin
 
 /** The script with these values in place of its own. Those that are not valid are left out. */
 export function withLiterals(script: string, rows: readonly TemplateRow[]): string {
-  return rows.reduce(
-    (text, { name, value }) => (value === null ? text : (withLiteral(text, name, value.value) ?? text)),
-    script,
-  );
+  let changed = script;
+  for (const { name, value } of rows) if (value !== null) changed = withLiteral(changed, name, value.value) ?? changed;
+  return changed;
 }
 
 /** One row for each literal var. `typed` has the texts that differ from the script's. */
@@ -174,18 +179,23 @@ export function varSections(script: string): ReadonlyMap<string, VarSection> {
     }
   };
 
-  // A chain call such as `|from()` begins a node, and the calls after it are that node's properties.
-  let node = '';
-  const calls = statements.flatMap((statement) => partsOf(statement)).filter((part) => part.kind === 'call');
-
-  for (const { callKind, name, args } of calls) {
-    if (callKind === 'chain') node = name;
-
-    const section = callKind === 'global' ? undefined : sectionOf(node, name);
+  for (const { node, call, args } of nodeCalls(statements)) {
+    const section = sectionOf(node, call);
     if (section !== undefined) for (const arg of args) mark(arg, section);
   }
 
   return sections;
+}
+
+/** The calls that make nodes, such as `|from()`, and those of their properties. Each comes with its node's name. */
+function* nodeCalls(statements: readonly StatementNode[]) {
+  const calls = statements.flatMap((statement) => partsOf(statement)).filter((part) => part.kind === 'call');
+  let node = '';
+
+  for (const { callKind, name, args } of calls) {
+    if (callKind === 'chain') node = name;
+    if (callKind !== 'global') yield { node, call: name, args };
+  }
 }
 
 function sectionOf(node: string, call: string): VarSection | undefined {
@@ -216,7 +226,8 @@ export function withTyped(script: string, saved: string, name: string, text: str
   const changed = withLiterals(script, literalRows(script, { [name]: text }));
   const now = findVar(changed, name);
   const old = findVar(saved, name);
-  if (now === undefined || old === undefined || textOf(now) !== textOf(old)) return changed;
+  const isBackAtSaved = now !== undefined && old !== undefined && textOf(now) === textOf(old);
+  if (!isBackAtSaved) return changed;
 
   return changed.slice(0, now.from) + saved.slice(old.from, old.to) + changed.slice(now.to);
 }

@@ -85,12 +85,12 @@ const usualTags = [/endpoint|route|handler|operation|^ur[il]$/i, /^host$/, /^pat
 export function withMeasurement(rule: Rule, measurement: KnownMeasurement): Rule {
   const totalTag = findTotalTag(measurement);
   const groupTag = proposeGroupTag([...measurement.tags].filter(([tag]) => tag !== totalTag));
-  const likelyFields = usualFields.flatMap((pattern) => measurement.fields.filter((name) => pattern.test(name)));
-  const field = likelyFields[0] ?? measurement.fields[0] ?? '';
+  const field = likeliest(measurement.fields, usualFields) ?? '';
+  const windowedRule: Rule = rule.take === 'point' ? { ...rule, take: 'mean' } : rule;
 
   return {
     ...withField(rule, field),
-    take: takeFor(rule.take === 'point' ? { ...rule, take: 'mean' } : rule, field, measurement),
+    take: takeFor(windowedRule, field, measurement),
     whole: '',
     isCounter: measurement.counters.includes(field),
     db: measurement.db,
@@ -118,12 +118,17 @@ function findTotalTag({ name, tags }: KnownMeasurement): string | undefined {
 function proposeGroupTag(tags: readonly (readonly [tag: string, values: readonly string[]])[]): string | undefined {
   // A tag with a single value, such as the host of a developer's application, tells no alerts apart.
   const varying = tags.filter(([, values]) => values.length !== 1);
-  const detail = ({ length }: readonly string[]): number => (length > mostGroups ? 0 : length);
-  const ranked = (varying.length > 0 ? varying : tags).toSorted(([, a], [, b]) => detail(b) - detail(a));
+  const usefulGroups = ({ length }: readonly string[]): number => (length > mostGroups ? 0 : length);
+  const ranked = (varying.length > 0 ? varying : tags).toSorted(([, a], [, b]) => usefulGroups(b) - usefulGroups(a));
 
   const names = ranked.map(([tag]) => tag);
-  const usual = usualTags.flatMap((pattern) => names.filter((tag) => pattern.test(tag)));
-  return usual[0] ?? names[0];
+  return likeliest(names, usualTags);
+}
+
+/** The name that matches the earliest pattern, or else the first name. */
+function likeliest(names: readonly string[], patterns: readonly RegExp[]): string | undefined {
+  const matching = patterns.flatMap((pattern) => names.filter((name) => pattern.test(name)));
+  return matching[0] ?? names[0];
 }
 
 /** The sets of tags to offer for one alert each: none, each tag, each two that tell series apart, and all of those. */
@@ -135,14 +140,12 @@ export function groupingsOf({ tags }: KnownMeasurement): readonly (readonly stri
   const varying = others.filter((tag) => others.length === 2 || tags.get(tag)?.length !== 1);
 
   // A host has several disks or interfaces, so each tag is offered together with it.
-  const host = names.filter((tag) => tag === 'host');
-  const pairs = [
-    ...host.flatMap((first) => others.map((second) => [first, second])),
-    ...varying.flatMap((first, at) => varying.slice(at + 1).map((second) => [first, second])),
-  ];
+  const host = tags.has('host') ? ['host'] : [];
+  const hostPairs = tags.has('host') ? others.map((tag) => ['host', tag]) : [];
+  const otherPairs = varying.flatMap((first, at) => varying.slice(at + 1).map((second) => [first, second]));
   const combined = [...host, ...varying];
 
-  const groupings = [[], ...names.map((tag) => [tag]), ...pairs];
+  const groupings = [[], ...names.map((tag) => [tag]), ...hostPairs, ...otherPairs];
   if (combined.length > 2) groupings.push(combined);
   return groupings;
 }
@@ -169,6 +172,11 @@ interface Tally extends Pick<KnownMeasurement, 'db' | 'rp' | 'name'> {
  */
 function countBlock(tally: Tally, block: Block): void {
   tally.points += block.length;
+  countFields(tally, block);
+  collectTags(tally, block);
+}
+
+function countFields(tally: Tally, block: Block): void {
   for (const { name, column } of block.fields) {
     if (column.type !== 'float' && column.type !== 'int') continue;
 
@@ -187,10 +195,16 @@ function countBlock(tally: Tally, block: Block): void {
       if (value < before) field.falls += 1;
     }
   }
+}
 
-  for (const id of new Set(block.tagIds.subarray(0, block.length))) {
-    const { keys, values } = block.tagTable.at(id);
-    keys.forEach((key, index) => tally.tags.set(key, (tally.tags.get(key) ?? new Set()).add(values[index] ?? '')));
+function collectTags({ tags }: Tally, block: Block): void {
+  for (const series of new Set(block.tagIds.subarray(0, block.length))) {
+    const { keys, values } = block.tagTable.at(series);
+
+    for (const [index, key] of keys.entries()) {
+      const known = tags.get(key) ?? new Set<string>();
+      tags.set(key, known.add(values[index] ?? ''));
+    }
   }
 }
 

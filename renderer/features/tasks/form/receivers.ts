@@ -56,18 +56,19 @@ export function receiversOf({ tasks, handlers, entries }: Setup): readonly Recei
   const ofTopics = handlers.flatMap((handler) => handlerReceiver(handler, tasksReaching(handler)) ?? []);
   const ofScripts = scripts.flatMap(({ id, outline }) => scriptReceivers(id, outline, globals));
 
-  const mailHost = entries.find(({ section }) => section === 'smtp')?.options['host'];
-  const isMailLocal = typeof mailHost === 'string' && isLocal(mailHost);
+  const receivers = withoutRepeats([...ofTopics, ...ofScripts]);
+  if (!hasLocalMailServer(entries)) return receivers;
+  return receivers.map((receiver) => (receiver.kind === 'smtp' ? { ...receiver, mayLeave: false } : receiver));
+}
 
-  const distinct = new Map<string, Receiver>();
+function withoutRepeats(receivers: readonly Receiver[]): readonly Receiver[] {
+  const keyOf = ({ origin, name, entry }: Receiver): string => `${origin} ${name} ${entry}`;
+  return [...new Map(receivers.map((receiver) => [keyOf(receiver), receiver])).values()];
+}
 
-  for (const receiver of [...ofTopics, ...ofScripts]) {
-    const { kind, origin, name, entry, mayLeave } = receiver;
-    const staysHere = kind === 'smtp' && isMailLocal;
-    distinct.set(`${origin} ${name} ${entry}`, { ...receiver, mayLeave: mayLeave && !staysHere });
-  }
-
-  return [...distinct.values()];
+function hasLocalMailServer(entries: readonly Entry[]): boolean {
+  const host = entries.find(({ section }) => section === 'smtp')?.options['host'];
+  return typeof host === 'string' && isLocal(host);
 }
 
 function scriptReceivers(task: string, outline: Outline, globals: ReturnType<typeof globalKinds>): Receiver[] {

@@ -54,7 +54,7 @@ export function RedirectionNote(): ReactElement | null {
 interface SendForRealProps {
   /** The destination that is about to be saved. */
   readonly added?: Receiver | null;
-  readonly onClose: (isYes: boolean) => void;
+  readonly onClose: (answer: 'yes' | 'no') => void;
 }
 
 /** Asks before a lab stops keeping its alerts in the inbox, and lists who would get them. */
@@ -62,15 +62,11 @@ export function SendForRealDialog({ added = null, onClose }: SendForRealProps): 
   const actions = useActions();
   // A member that is down would send for real too, once it is back.
   const { read, again } = useReceivers(useMemberNames());
-  const saved =
-    read?.ok === true ? read.value.filter(({ mayLeave, origin }) => mayLeave && origin !== added?.origin) : null;
-
-  // The receivers on other computers. Null until all members have been read.
-  const outside = saved && added ? [added, ...saved] : saved;
+  const outside = read?.ok === true ? outsideReceivers(read.value, added) : null;
 
   const send = async (): Promise<void> => {
     await actions.catchAlerts(false);
-    onClose(true);
+    onClose('yes');
   };
 
   return (
@@ -78,7 +74,7 @@ export function SendForRealDialog({ added = null, onClose }: SendForRealProps): 
       role="alertdialog"
       label="Send alerts for real?"
       isOpen
-      onClose={() => onClose(false)}
+      onClose={() => onClose('no')}
       cancelName="Keep them in the inbox"
       confirm={{ children: 'Send them for real', isOff: outside === null, onClick: send }}
     >
@@ -113,7 +109,7 @@ export function ReplaceAddressDialog({
 }: {
   readonly handler: HandlerSpec;
   readonly task: string;
-  readonly onClose: (isYes: boolean) => void;
+  readonly onClose: (answer: 'yes' | 'no') => void;
 }): ReactElement {
   const { read, again } = useReceivers(useAnswering());
   // A handler that names no entry may use the same one as a handler that does.
@@ -129,8 +125,8 @@ export function ReplaceAddressDialog({
       role="alertdialog"
       label="Replace the saved settings?"
       isOpen
-      onClose={() => onClose(false)}
-      confirm={{ children: 'Replace and save', isOff: affected === null, onClick: () => onClose(true) }}
+      onClose={() => onClose('no')}
+      confirm={{ children: 'Replace and save', isOff: affected === null, onClick: () => onClose('yes') }}
     >
       <div className="min-h-0 overflow-y-auto px-[22px] pb-4 wrap-anywhere">
         {read?.ok === false ? <Unread why={read.error} again={again} /> : affectedText(affected)}
@@ -140,6 +136,12 @@ export function ReplaceAddressDialog({
       </div>
     </Dialog>
   );
+}
+
+/** The receivers on other computers. One that is about to be saved replaces its saved version. */
+function outsideReceivers(saved: readonly Receiver[], added: Receiver | null): readonly Receiver[] {
+  const others = saved.filter(({ mayLeave, origin }) => mayLeave && origin !== added?.origin);
+  return added === null ? others : [added, ...others];
 }
 
 function outsideText(outside: readonly Receiver[]): string {

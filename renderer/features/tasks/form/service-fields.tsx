@@ -54,6 +54,20 @@ function addressState({ key }: DestinationField, { chosen, service }: RuleDestin
   };
 }
 
+function addressChoices({ savedNames, current, isNewAddress }: AddressState, { chosen, saved }: RuleDestination) {
+  const workspaces = new Set(savedNames);
+  if (!isNewAddress && current !== ownAddress) workspaces.add(current);
+
+  const choices = Array.from(workspaces, (value) => ({
+    value,
+    name: value === defaultAddress ? 'The default address' : `Saved as ${value}`,
+  }));
+
+  const hasSavedOwnAddress = chosen.kind === 'teams' && Boolean(saved?.options?.['channel-url']);
+  if (hasSavedOwnAddress) choices.push({ value: ownAddress, name: 'This rule’s own address' });
+  return [...choices, { value: newAddress, name: 'New address' }];
+}
+
 /** Offers the saved addresses. A new one becomes another workspace, or for Teams an option of the rule's handler. */
 export function WebhookFields({
   field,
@@ -64,22 +78,13 @@ export function WebhookFields({
   readonly of: RuleDestination;
   readonly task: string;
 }): ReactElement {
-  const { chosen, service, saved } = destination;
+  const { chosen, service } = destination;
   const isTeams = chosen.kind === 'teams';
-  const { workspace: _, 'channel-url': __, ...otherOptions } = chosen.options;
-  const { savedNames, current, isFirstAddress, isNewAddress } = addressState(field, destination);
+  const { workspace: _workspace, 'channel-url': _ownUrl, ...otherOptions } = chosen.options;
+  const address = addressState(field, destination);
+  const { current, isFirstAddress, isNewAddress } = address;
 
-  const names = new Set(savedNames);
-  if (!isNewAddress && current !== ownAddress) names.add(current);
-
-  const options = Array.from(names, (value) => ({
-    value,
-    name: value === defaultAddress ? 'The default address' : `Saved as ${value}`,
-  }));
-  if (isTeams && saved?.options?.['channel-url']) options.push({ value: ownAddress, name: 'This rule’s own address' });
-  options.push({ value: newAddress, name: 'New address' });
-
-  const optionsFor = (value: string): Destination['options'] => {
+  const handlerOptionsFor = (value: string): Destination['options'] => {
     if (value === defaultAddress) return {};
     if (value !== newAddress) return { workspace: value };
     if (isTeams) return { 'channel-url': urlBeingTyped };
@@ -93,7 +98,7 @@ export function WebhookFields({
   const choose = (value: string): void => {
     service.discard();
     if (value === ownAddress) returnToSaved();
-    else destination.choose({ ...chosen, options: { ...otherOptions, ...optionsFor(value) } });
+    else destination.choose({ ...chosen, options: { ...otherOptions, ...handlerOptionsFor(value) } });
   };
 
   // An entry that has no address anywhere can take one. If only some members lack it, the user enters it for all.
@@ -105,7 +110,7 @@ export function WebhookFields({
         <SelectField
           label={field.label}
           value={isNewAddress ? newAddress : current}
-          options={options}
+          options={addressChoices(address, destination)}
           className={classes(!needsAddress && 'col-span-2')}
           onChange={choose}
         />

@@ -58,42 +58,35 @@ export interface RuleDestination {
 }
 
 export function useDestination(draft: TaskDraft): RuleDestination {
-  const { id } = draft.content;
   const isLab = useIsLab();
   const { inboxPort, keepsAlerts, catchesAlerts } = useHost((host) => host.lab.plan);
-  const { outline, topic, hasOneTopic, saved, isLocked, others, unread, isMoved } = useSavedHandlers(draft);
+  const onMembers = useSavedHandlers(draft);
+  const { outline, topic, hasOneTopic, saved, isLocked, others, whyUnread, isMoved } = onMembers;
 
   const isOffered = draft.rule !== null || hasOneTopic;
-  const hasOwnHandlers = outline.known !== 'nothing' && outline.alerts.some(({ handlers }) => handlers.length > 0);
-  const mayUseInbox = draft.start !== null && isLab && isOffered && !hasOwnHandlers;
+  const isNewInLab = draft.start !== null && isLab;
+  const mayUseInbox = isNewInLab && isOffered && !hasScriptHandlers(outline);
 
-  // A lab's new rule sends to the inbox if nobody else would hear it. The empty kind means no handler of its own.
-  const isUnheard = topic !== '' && others?.length === 0;
-  const usual = { kind: mayUseInbox && isUnheard ? 'inbox' : '', options: {} };
+  const entered = isOffered && !isLocked ? draft.form.destination : null;
+  const chosen =
+    entered === null ? presetDestination(onMembers, { mayUseInbox, inboxPort }) : completed(entered, saved);
 
-  // What the user has entered comes first, then the saved handler, and then the usual destination.
-  const drafted = isOffered && !isLocked ? draft.form.destination : null;
-  const entered = drafted && completed(drafted, saved);
-  const chosen = entered ?? (saved === undefined || topic === '' ? usual : destinationOf(saved, inboxPort));
-
-  const enteredHandler = handlerFor(withoutForeignCredentials(chosen, saved), { task: id, topic, inboxPort }, saved);
-  const service = useServiceInput(enteredHandler, serviceFormName(draft.key), true);
+  const place = { task: draft.content.id, topic, inboxPort };
+  const chosenHandler = handlerFor(withoutForeignCredentials(chosen, saved), place, saved);
+  const service = useServiceInput(chosenHandler, serviceFormName(draft.key), { canReplace: true });
 
   // Teams has no workspaces, so a further address goes into the handler. The stored draft has only an empty text for it.
-  const hasOwnAddress = entered?.options['channel-url'] === '';
-  const handler =
-    enteredHandler && hasOwnAddress
-      ? { ...enteredHandler, options: { 'channel-url': service.drafts?.['channel-url'] ?? '' } }
-      : enteredHandler;
+  const hasOwnAddress = entered !== null && chosen.options['channel-url'] === '';
+  const handler = hasOwnAddress ? withTypedTeamsAddress(chosenHandler, service) : chosenHandler;
 
   const changesService = service.drafts !== undefined && !hasOwnAddress;
   const changesHandler = !isSameReceiver(handler, saved) || handler?.topic !== saved?.topic;
-  const isWritten = changesHandler || changesService;
+  const writesReceiver = (changesHandler || changesService) && handler !== null;
 
   // Without the saved handlers, Save could delete or double the rule's own.
   const needsHandlers = draft.start === 'rule' || mayUseInbox || isMoved || entered !== null;
   const hasInbox = isLab && (keepsAlerts || catchesAlerts);
-  const inputProblem = isWritten && handler !== null ? findInputProblem(handler, service, hasInbox) : null;
+  const inputProblem = writesReceiver ? findInputProblem(handler, service, hasInbox) : null;
 
   return {
     isOffered,
@@ -108,9 +101,30 @@ export function useDestination(draft: TaskDraft): RuleDestination {
     changesService,
     changesHandler,
     choose: (destination) => draft.change({ destination }),
-    problem: (needsHandlers ? unread : null) ?? inputProblem,
-    isNewOutside: isWritten && handler !== null && isEnteredOutside(handler, service),
+    problem: (needsHandlers ? whyUnread : null) ?? inputProblem,
+    isNewOutside: writesReceiver && isEnteredOutside(handler, service),
   };
+}
+
+function hasScriptHandlers(outline: Outline): boolean {
+  return outline.known !== 'nothing' && outline.alerts.some(({ handlers }) => handlers.length > 0);
+}
+
+/** The destination until the user enters one: the saved one, or the inbox if nobody else would hear the rule. */
+function presetDestination(
+  { saved, topic, others }: ReturnType<typeof useSavedHandlers>,
+  { mayUseInbox, inboxPort }: { readonly mayUseInbox: boolean; readonly inboxPort: number },
+): Destination {
+  const noHandler = { kind: '', options: {} };
+  if (topic === '') return noHandler;
+  if (saved !== undefined) return destinationOf(saved, inboxPort);
+
+  const isUnheard = others?.length === 0;
+  return mayUseInbox && isUnheard ? { kind: 'inbox', options: {} } : noHandler;
+}
+
+function withTypedTeamsAddress(handler: HandlerSpec | null, { drafts }: ServiceInput): HandlerSpec | null {
+  return handler && { ...handler, options: { 'channel-url': drafts?.['channel-url'] ?? '' } };
 }
 
 /** Reads the handlers of the topics that the task has before and after the edit, and picks the rule's own. */
@@ -137,9 +151,9 @@ function useSavedHandlers({ content, saved: task, holders }: TaskDraft) {
   const topic = after.find((name) => name === saved?.topic) ?? after[0] ?? '';
   const inTopic = topic === '' ? [] : (read.get(topic)?.handlers ?? null);
 
-  const missing = [...read.values()].find(({ handlers }) => handlers === null);
-  const why = missing?.error
-    ? `could not be read from ${member}: ${plainFailure(missing.error)}`
+  const unread = [...read.values()].find(({ handlers }) => handlers === null);
+  const why = unread?.error
+    ? `could not be read from ${member}: ${plainFailure(unread.error)}`
     : 'are still being read';
 
   return {
@@ -149,7 +163,7 @@ function useSavedHandlers({ content, saved: task, holders }: TaskDraft) {
     saved,
     isLocked,
     others: inTopic && otherHandlers(inTopic, content.id),
-    unread: missing === undefined ? null : `The topic’s handlers ${why}.`,
+    whyUnread: unread === undefined ? null : `The topic’s handlers ${why}.`,
     isMoved: before.some((name) => !after.includes(name)),
   };
 }
@@ -176,12 +190,18 @@ function findInputProblem(handler: HandlerSpec, service: ServiceInput, hasInbox:
   if (handler.topic === '') return 'Enter a topic under Message and more.';
   if (topicProblem(handler.topic) !== null) return 'Correct the topic under Message and more.';
 
-  if (handler.kind === 'post' && chosenEntry(handler) === '') {
-    const url = textOf(handler.options?.['url']);
-    if (url === '') return 'Enter the address to send to.';
-    return unmasked(url, undefined).ok ? addressProblem(url) : 'Enter the whole address, without the mask.';
-  }
+  const needsUrl = handler.kind === 'post' && chosenEntry(handler) === '';
+  return needsUrl ? findUrlProblem(textOf(handler.options?.['url'])) : findServiceProblem(handler, service, hasInbox);
+}
 
+function findUrlProblem(url: string): string | null {
+  if (url === '') return 'Enter the address to send to.';
+
+  const hasMask = !unmasked(url, undefined).ok;
+  return hasMask ? 'Enter the whole address, without the mask.' : addressProblem(url);
+}
+
+function findServiceProblem(handler: HandlerSpec, service: ServiceInput, hasInbox: boolean): string | null {
   // A lone workspace counts as the default one only until there is a second.
   const hasDefault = service.entries.some(({ name, options }) => name === '' || options['default'] === true);
   const addsEntry = service.need?.change.kind === 'add';

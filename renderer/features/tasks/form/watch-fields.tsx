@@ -27,18 +27,13 @@ export function WatchFields(props: RulePartProps): ReactElement {
     // Until the user chooses a topic, it follows the measurement, so that a queue's alerts don't end up in cpu-alerts.
     set({ ...next, topic: rule.topic === topicFor(rule.measurement) ? topicFor(next.measurement) : rule.topic });
 
-  const typeName = (measurement: string): void => {
-    const next = measurementOf({ ...rule, measurement }, known) ?? known.find((other) => other.name === measurement);
-    // What was chosen for a known measurement says nothing about one that has not arrived yet.
-    const reset =
-      arrived === undefined ? {} : { field: '', only: null, each: rule.each.filter((tag) => tag === 'host') };
-    setMeasurement(next === undefined ? { ...rule, measurement, ...reset } : withMeasurement(rule, next));
-  };
+  const typeName = (name: string): void => setMeasurement(withTypedMeasurement(rule, name, known));
 
   const chooseByKey = (key: string): void => {
     const next = known.find((other) => keyOf(other) === key);
-    setTyping(next === undefined);
-    if (next === undefined) typeName('');
+    const isAnotherName = next === undefined;
+    setTyping(isAnotherName);
+    if (isAnotherName) typeName('');
     else setMeasurement(withMeasurement(rule, next));
   };
 
@@ -82,6 +77,18 @@ export function WatchFields(props: RulePartProps): ReactElement {
       <PlaceFields {...props} isNeeded={isTextField && (isTyping || rule.measurement !== '')} />
     </>
   );
+}
+
+function withTypedMeasurement(rule: Rule, measurement: string, known: readonly KnownMeasurement[]): Rule {
+  const inSameDatabase = measurementOf({ ...rule, measurement }, known);
+  const next = inSameDatabase ?? known.find(({ name }) => name === measurement);
+  if (next !== undefined) return withMeasurement(rule, next);
+
+  const wasKnown = measurementOf(rule, known) !== undefined;
+  if (!wasKnown) return { ...rule, measurement };
+
+  // What was chosen for a known measurement says nothing about one that has not arrived yet.
+  return { ...rule, measurement, field: '', only: null, each: rule.each.filter((tag) => tag === 'host') };
 }
 
 function measurementOptions(measurements: readonly KnownMeasurement[]): readonly Option[] {

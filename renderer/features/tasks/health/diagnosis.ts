@@ -83,7 +83,12 @@ export interface Evidence {
 export function diagnose(evidence: Evidence): readonly [Diagnosis, ...Diagnosis[]] {
   const isEnabled = evidence.row.enabledOn.length > 0;
   const whileRunning = isEnabled ? [...absenceProblems(evidence), ...scriptHandlerProblems(evidence)] : [];
-  const diagnoses = [...reportedProblems(evidence), ...whileRunning, ...definitionProblems(evidence)];
+  const diagnoses = [
+    ...reportedProblems(evidence),
+    ...whileRunning,
+    ...memberProblems(evidence),
+    ...definitionProblems(evidence),
+  ];
 
   const [worst, ...others] = diagnoses.sort((a, b) => rankOf(a) - rankOf(b));
   if (worst !== undefined) return [worst, ...others];
@@ -99,9 +104,7 @@ function* reportedProblems({ findings, facts }: Evidence): Iterable<Diagnosis> {
   for (const [cause, alike] of grouped(reported, (finding) => finding.cause)) {
     const [first] = alike;
 
-    // A cause without a label, such as one from a newer member, is listed only if it is trouble.
-    const [labelledKind] = ownOf(causes, cause)?.shown ?? [];
-    const kind = labelledKind ?? (isTroubled(first) ? 'other' : null);
+    const kind = listedKind(first);
     if (kind === null) continue;
 
     const lacksHandler = cause === 'unheard' || cause === 'receiver-lost';
@@ -111,6 +114,12 @@ function* reportedProblems({ findings, facts }: Evidence): Iterable<Diagnosis> {
     const where = alike.length < findings.size ? `on ${listed(alike.map(({ member }) => member))}, ` : '';
     yield { kind, topic, text: lead + where + findingText(first) };
   }
+}
+
+/** A cause without a label, such as one from a newer member, is listed only if it is trouble. Otherwise null. */
+function listedKind(finding: TaskFindings[number]): Diagnosis['kind'] | null {
+  const [labelledKind] = ownOf(causes, finding.cause)?.shown ?? [];
+  return labelledKind ?? (isTroubled(finding) ? 'other' : null);
 }
 
 function findingText({ cause, text, error }: TaskFindings[number]): string {
@@ -133,7 +142,8 @@ function absenceProblems({ row: { enabledOn }, away, findings }: Evidence): Diag
 /** In a cluster, a handler in the script either sends once for each member, or depends on a single one. */
 function scriptHandlerProblems({ facts, members, row, areOriginals, sharesHandlers }: Evidence): Diagnosis[] {
   const { enabledOn, model } = row;
-  if (areOriginals || !facts.hasHandlers || members.length < 2 || isPlaced(model)) return [];
+  const isCluster = !areOriginals && members.length >= 2;
+  if (!isCluster || !facts.hasHandlers || hasChosenMembers(model)) return [];
 
   const advice = sharesHandlers === true ? '' : ` To page only once, set ${sharingOption}, or use a topic.`;
   if (enabledOn.length === 1) {
@@ -146,12 +156,10 @@ function scriptHandlerProblems({ facts, members, row, areOriginals, sharesHandle
   return [{ kind: 'inline', text }];
 }
 
-/** Whether somebody has chosen the members on which it runs. */
-const isPlaced = ({ members }: TaskRow['model']): boolean => (members ?? []).length > 0;
+const hasChosenMembers = ({ members }: TaskRow['model']): boolean => (members ?? []).length > 0;
 
-/** For a task that differs between members, or between what is saved and what runs. */
-function* definitionProblems(evidence: Evidence): Iterable<Diagnosis> {
-  const { row, facts, members, areOriginals, isEditedSinceLoad, now } = evidence;
+/** For a task that differs between members. */
+function* memberProblems({ row, facts, members, areOriginals }: Evidence): Iterable<Diagnosis> {
   const { model } = row;
 
   const differing = row.differing.filter((member) => members.includes(member));
@@ -161,15 +169,19 @@ function* definitionProblems(evidence: Evidence): Iterable<Diagnosis> {
   const missing = members.filter((member) => !row.holders.includes(member));
 
   // A task with handlers in its script may be on one member on purpose: another copy would send every alert again.
-  const isMeantAlone = !areOriginals && facts.hasHandlers && model.status === 'enabled' && !isPlaced(model);
+  const isMeantAlone = !areOriginals && facts.hasHandlers && model.status === 'enabled' && !hasChosenMembers(model);
   if (missing.length > 0 && !isMeantAlone) {
     const where = missing.length > 3 ? counted(missing.length, 'member') : listed(missing);
     yield { kind: 'differs', text: `it is missing on ${where}.` };
   }
+}
 
+/** For a task whose saved definition is not what runs, or won't stay. */
+function* definitionProblems({ row: { model }, areOriginals, isEditedSinceLoad, now }: Evidence): Iterable<Diagnosis> {
   const modifiedAt = Date.parse(model.modified ?? '');
   const enabledAt = Date.parse(model['last-enabled'] ?? '');
-  if (model.executing && modifiedAt > enabledAt + 1_000) {
+  const isRedefinedSinceStart = modifiedAt > enabledAt + 1_000;
+  if (model.executing && isRedefinedSinceStart) {
     const unless = areOriginals ? ', unless it was only renamed' : '';
     const text = `it was redefined at ${dayAndTime(modifiedAt, now)}. That takes a reload or a restart${unless}.`;
     yield { kind: 'outdated', text };

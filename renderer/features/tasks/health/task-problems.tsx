@@ -40,7 +40,7 @@ export function RowlessProblems(): ReactElement | null {
   const show = (): void => {
     goTo('topology');
     session.setState({ selection: { kind: 'cluster' }, ...(isLab && { inspectorTab: 'details' }) });
-    setInspector(true, isNarrow);
+    setInspector({ isOpen: true, isNarrow });
   };
 
   return (

@@ -24,7 +24,7 @@ export interface Findings {
   readonly hasReceivers: boolean;
 }
 
-function toFindings(tasks: readonly TaskReport[], hasReceivers = false): Findings {
+function toFindings(tasks: readonly TaskReport[], { hasReceivers } = { hasReceivers: false }): Findings {
   return { tasks: new Map(tasks.map((task) => [task.id, task])), hasReceivers };
 }
 
@@ -38,7 +38,7 @@ async function fetchWithReceivers(reading: Reading, before: Findings | null) {
   if (before?.hasReceivers === false) return fetchFindings(reading);
 
   const list = await reading.get(listTasks({ fields: ['health', 'receivers'] }));
-  if (list.ok) return ok(toFindings(list.value.tasks, true));
+  if (list.ok) return ok(toFindings(list.value.tasks, { hasReceivers: true }));
   return before === null && list.error.code === 'refused' ? fetchFindings(reading) : list;
 }
 

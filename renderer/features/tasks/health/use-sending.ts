@@ -54,31 +54,43 @@ const memberHandlers = new SharedSource<ReadHandlers>({ read: fetchHandlers, eve
 async function fetchHandlers({ get, getAtOnce = get, now }: Reading, before: ReadHandlers | null) {
   const generation = currentGeneration;
   const topics = new Map(before?.topics);
-  const readAt = (topic: string): number => topics.get(topic)?.at ?? 0;
-  const isOutdated = (topic: string) => topics.get(topic)?.generation !== generation || now - readAt(topic) > oldestMs;
-
   const shown = [...new Set([...shownTopics].flat())];
-  const urgent = shown.filter(isOutdated);
+  const outdated = shown.filter((topic) => isOutdated(topics.get(topic), now));
+
   const isCurrent = before?.generation === generation;
-  if (isCurrent && urgent.length === 0 && now - before.at < turnMs) return ok(before);
+  const isResting = isCurrent && outdated.length === 0 && now - before.at < turnMs;
+  if (isResting) return ok(before);
 
-  const due = urgent.length > 0 ? urgent : shown.toSorted((a, b) => readAt(a) - readAt(b)).slice(0, 1);
-
-  for (const topic of due) {
+  for (const topic of outdated.length > 0 ? outdated : longestUnread(shown, topics)) {
     // A topic's first reading doesn't wait in the queue of requests.
-    const read = topics.has(topic) ? get : getAtOnce;
-    const list = mayHaveHandlers(topic) ? await read(listHandlers(topic)) : ok({ handlers: [] });
-    // After a failure, the last reading stays on the screen.
-    if (!list.ok && list.error.code === 'unreachable') return list;
+    const handlers = await fetchTopic(topics.has(topic) ? get : getAtOnce, topic);
+    if (!handlers.ok) return handlers;
 
-    const isUnknownTopic = !list.ok && list.error.code === 'not-found';
-    const afterFailure = isUnknownTopic ? [] : null;
-    const handlers = list.ok ? list.value.handlers.map((handler) => ({ ...handler, topic })) : afterFailure;
-    topics.set(topic, { handlers, generation, at: now });
+    topics.set(topic, { handlers: handlers.value, generation, at: now });
   }
 
   const globals = isCurrent ? before.globals : await fetchGlobals(getAtOnce);
   return ok({ topics, generation, globals, at: now });
+}
+
+function isOutdated(reading: TopicReading | undefined, now: number): boolean {
+  return reading?.generation !== currentGeneration || now - reading.at > oldestMs;
+}
+
+/** The topic whose reading is the oldest, as a list of at most one. */
+function longestUnread(topics: readonly string[], readings: ReadHandlers['topics']): readonly string[] {
+  const readAt = (topic: string): number => readings.get(topic)?.at ?? 0;
+  return topics.toSorted((a, b) => readAt(a) - readAt(b)).slice(0, 1);
+}
+
+/** A topic's handlers, or null if the member refuses. It fails if the member can't be reached, so the last reading stays. */
+async function fetchTopic(get: Reading['get'], topic: string) {
+  if (!mayHaveHandlers(topic)) return ok([]);
+
+  const list = await get(listHandlers(topic));
+  if (list.ok) return ok(list.value.handlers.map((handler) => ({ ...handler, topic })));
+  if (list.error.code === 'unreachable') return list;
+  return ok(list.error.code === 'not-found' ? [] : null);
 }
 
 /**

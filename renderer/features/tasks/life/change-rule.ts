@@ -110,18 +110,19 @@ export async function askAboutRest(cluster: Cluster, outcome: RuleOutcome): Prom
   const { title, failures, left, retry, force } = outcome;
   if (retry === null) return null;
 
-  // `force` is the intent that goes on in spite of the failures, and `skip` the label of its button.
-  const skip = force === null ? undefined : forceLabel(force);
+  // `force` is the intent that goes on in spite of the failures.
+  const skipLabel = force === null ? undefined : forceLabel(force);
 
   const question = {
     title: `${title} is not finished`,
     failures: failures.map(failureSentence),
-    left: [...left, ...describeChoices(outcome, skip)],
-    skip,
+    left: [...left, ...describeChoices(outcome, skipLabel)],
+    skip: skipLabel,
   };
 
   const answer = await askToRetry(cluster.name, question);
-  return { retry, skip: force, stop: null }[answer];
+  if (answer === 'stop') return null;
+  return answer === 'retry' ? retry : force;
 }
 
 function forceLabel({ kind, givesUpAlerts }: RuleIntent): string | undefined {
@@ -129,10 +130,10 @@ function forceLabel({ kind, givesUpAlerts }: RuleIntent): string | undefined {
   return `${kind === 'rename' ? 'Rename' : 'Delete'}, and lose the waiting alerts`;
 }
 
-function describeChoices({ failures, force }: RuleOutcome, skip: string | undefined): readonly string[] {
+function describeChoices({ failures, force }: RuleOutcome, skipLabel: string | undefined): readonly string[] {
   if (force?.givesUpAlerts === true)
     return ['The handlers in a script go with their task. If you go on, their waiting alerts are never sent.'];
-  if (skip !== undefined) return ['If you go on anyway, a receiver may show an alert as open for good.'];
+  if (skipLabel !== undefined) return ['If you go on anyway, a receiver may show an alert as open for good.'];
 
   const isWaiting = failures.some((failure) => failure.isWaiting === true);
   return isWaiting ? ['If you stop here, the handlers stay, and go on trying.'] : [];
@@ -166,20 +167,26 @@ async function attempt(cluster: Cluster, wanted: RuleIntent, dialogue: Dialogue)
   // `run` sends the plan. It is null if the user has not confirmed it.
   const run = await cluster.changes.confirm(plan, choice, { isDestructive, saves: dialogue.saves });
   if (run === null) return null;
-  if (isFirstAttempt && (await dialogue.prepare?.()) === false) return null;
+
+  const isUnprepared = isFirstAttempt && (await dialogue.prepare?.()) === false;
+  if (isUnprepared) return null;
 
   // The host waits for the receivers if it ends alerts, or before it deletes the rule's handlers (`leaving`).
   const mayWait = choice.alerts === 'end' || plan.leaving.length > 0;
-  const sayWaiting = () =>
-    showNote({ title: 'Waiting until the alerts are delivered.', icon: Hourglass, durationMs: 5_000 });
-  const timer = mayWait ? setTimeout(sayWaiting, patienceMs) : undefined;
-  const outcome = await run().finally(() => clearTimeout(timer));
+  const outcome = await (mayWait ? withWaitingNote(run) : run());
   if (outcome.ok) return outcome.value;
 
   // The host may have sent some requests before its answer was lost.
   const title = `It is unknown whether ${intent.id} was changed.`;
   showNote({ title, original: outcome.error.message, tone: 'bad', durationMs: 20_000 });
   return null;
+}
+
+function withWaitingNote<T>(run: () => Promise<T>): Promise<T> {
+  const sayWaiting = () =>
+    showNote({ title: 'Waiting until the alerts are delivered.', icon: Hourglass, durationMs: 5_000 });
+  const timer = setTimeout(sayWaiting, patienceMs);
+  return run().finally(() => clearTimeout(timer));
 }
 
 /** Plans until all has been read. A deletion may go on without the members that can't be. Null if the user gives up. */
@@ -196,21 +203,36 @@ async function planWithRetries(
     }
 
     const failures = plan.ok ? plan.value.unread : [plan.error];
-    const needsAll = intent.kind === 'delete' || intent.kind === 'rename';
-    if (plan.ok && (failures.length === 0 || !needsAll)) return { intent, plan: plan.value };
+    const needsAllMembers = intent.kind === 'delete' || intent.kind === 'rename';
+    if (plan.ok && (failures.length === 0 || !needsAllMembers)) return { intent, plan: plan.value };
 
-    const unread = intent.members.filter((name) => failures.some(({ member }) => member === name));
-    const others = intent.members.filter((name) => !unread.includes(name));
-    const canSkipUnread = plan.ok && intent.kind === 'delete' && others.length > 0;
-    const skip = canSkipUnread ? 'Delete on the others' : undefined;
-    const left = [intent.isRetry === true ? 'Nothing more has been changed.' : 'The rule has not been changed.'];
-
-    const question = { title: `Could not read ${intent.id}`, failures: failures.map(failureSentence), left, skip };
-    const answer = await askToRetry(cluster.name, question);
-    if (answer === 'stop') return null;
-
-    if (answer === 'skip') intent = { ...intent, members: others, staying: [...(intent.staying ?? []), ...unread] };
+    const next = await askAboutUnread(cluster, intent, failures, { hasPlan: plan.ok });
+    if (next === null) return null;
+    intent = next;
   }
+}
+
+/** Returns the intent to plan next: the same one, or one without the unread members. Null if the user gives up. */
+async function askAboutUnread(
+  cluster: Cluster,
+  intent: RuleIntent,
+  failures: readonly RuleFailure[],
+  { hasPlan }: { readonly hasPlan: boolean },
+): Promise<RuleIntent | null> {
+  const unread = intent.members.filter((name) => failures.some(({ member }) => member === name));
+  const others = intent.members.filter((name) => !unread.includes(name));
+  const canSkipUnread = hasPlan && intent.kind === 'delete' && others.length > 0;
+
+  const answer = await askToRetry(cluster.name, {
+    title: `Could not read ${intent.id}`,
+    failures: failures.map(failureSentence),
+    left: [intent.isRetry === true ? 'Nothing more has been changed.' : 'The rule has not been changed.'],
+    skip: canSkipUnread ? 'Delete on the others' : undefined,
+  });
+
+  if (answer === 'stop') return null;
+  if (answer === 'retry') return intent;
+  return { ...intent, members: others, staying: [...(intent.staying ?? []), ...unread] };
 }
 
 /** Asks what becomes of the plan's alerts. Null if the user cancels. */

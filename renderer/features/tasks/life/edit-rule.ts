@@ -31,56 +31,69 @@ interface JudgedEdit {
 
 /** Prepares a save's part in the dialogue: what the host must look at, and the question about the alerts that it leaves behind. */
 export function judgeRuleEdit(cluster: RuleCluster, edit: RuleEdit): JudgedEdit {
-  const { id, versions, oldHandler, newHandler } = edit;
+  const { versions, oldHandler, newHandler } = edit;
 
   // One judge for each task whose edit can leave an alert behind at all.
   const judges = versions.flatMap(({ before, after }) => judgeEdit(before, after) ?? []);
-
-  /** Undefined if the edited tasks can still end this alert. */
-  const whyLeftBehind = (alert: RuleAlert) =>
-    judges.map((judgeVersion) => judgeVersion(alert)).find((reason) => reason !== null);
+  const whyLeftBehind: WhyLeftBehind = (alert) => judges.map((judge) => judge(alert)).find((reason) => reason !== null);
 
   const tasks = versions.map(({ before }) => before);
   const affected =
     judges.length === 0 ? undefined : { tasks: tasks.map((task) => task.id), topics: alertTopics(tasks) };
 
-  // The rule stays in its topic, and only its handler there changes.
-  const isRedirected = versions.some(({ after }) => oldHandler && factsOf(after).topics.includes(oldHandler.topic));
-
-  const ask: JudgedEdit['ask'] = async (plan) => {
-    // An alert whose receiver leaves the script can't be cleared, because the OK would not reach it.
-    const stranded = plan.alerts
-      .filter((alert) => whyLeftBehind(alert) !== undefined)
-      .map((alert) => (whyLeftBehind(alert)?.losesReceiver === true ? { ...alert, canClear: false } : alert));
-
-    // Our members hand their alerts to the new destination, and keep the old one for the OKs. An original can't.
-    const isStuck = (alert: RuleAlert): boolean => isRedirected && !alert.canClear && alert.topic === oldHandler?.topic;
-    const stuck = plan.alerts.filter((alert) => isStuck(alert) && whyLeftBehind(alert) === undefined);
-
-    const shown = { alerts: [...stranded, ...stuck], unknown: plan.unknown };
-    if (isQuiet(shown)) return nothingChosen;
-
-    const reasons = stranded.flatMap((alert) => whyLeftBehind(alert) ?? []);
-
-    return chooseAboutAlerts(cluster, shown, {
-      title: `Save ${id}?`,
-      text: reasons.length === 0 && stuck.length > 0 ? redirectionText : strandingText(reasons),
-      action: 'Save',
-      effects: { end: endEffect, keep: keepEffect(oldHandler === undefined || isRedirected ? [] : [oldHandler]) },
-      usual: reasons.every(({ isCertain }) => isCertain) ? 'end' : 'keep',
-    });
-  };
-
   return {
     rule: { affected, oldHandler, newHandler },
-    ask,
+    ask: (plan) => askAboutOpenAlerts(cluster, edit, plan, whyLeftBehind),
     isLeftBehind: (alert) => whyLeftBehind(alert)?.isCertain === true,
   };
 }
 
+/** Undefined if the edited tasks can still end this alert. */
+type WhyLeftBehind = (alert: RuleAlert) => LeftBehind | undefined;
+
+async function askAboutOpenAlerts(
+  cluster: RuleCluster,
+  edit: RuleEdit,
+  plan: RulePlan,
+  whyLeftBehind: WhyLeftBehind,
+): Promise<RuleChoice | null> {
+  // An alert whose receiver leaves the script can't be cleared, because the OK would not reach it.
+  const leftBehind = plan.alerts
+    .filter((alert) => whyLeftBehind(alert) !== undefined)
+    .map((alert) => (whyLeftBehind(alert)?.losesReceiver === true ? { ...alert, canClear: false } : alert));
+  const atOldDestination = plan.alerts.filter(
+    (alert) => staysAtOldDestination(alert, edit) && whyLeftBehind(alert) === undefined,
+  );
+
+  const shown = { alerts: [...leftBehind, ...atOldDestination], unknown: plan.unknown };
+  if (isQuiet(shown)) return nothingChosen;
+
+  const reasons = leftBehind.flatMap((alert) => whyLeftBehind(alert) ?? []);
+  const isOnlyRedirection = reasons.length === 0 && atOldDestination.length > 0;
+  const leavingHandlers = edit.oldHandler === undefined || isRedirected(edit) ? [] : [edit.oldHandler];
+
+  return chooseAboutAlerts(cluster, shown, {
+    title: `Save ${edit.id}?`,
+    text: isOnlyRedirection ? redirectionText : leftBehindText(reasons),
+    action: 'Save',
+    effects: { end: endEffect, keep: keepEffect(leavingHandlers) },
+    usual: reasons.every(({ isCertain }) => isCertain) ? 'end' : 'keep',
+  });
+}
+
+/** Whether the rule stays in its topic, and only its handler there changes. */
+function isRedirected({ versions, oldHandler }: RuleEdit): boolean {
+  return oldHandler !== undefined && versions.some(({ after }) => factsOf(after).topics.includes(oldHandler.topic));
+}
+
+/** Our members hand their alerts to the new destination. An original, whose alerts can't be cleared either, doesn't. */
+function staysAtOldDestination({ canClear, topic }: RuleAlert, edit: RuleEdit): boolean {
+  return isRedirected(edit) && !canClear && topic === edit.oldHandler?.topic;
+}
+
 const redirectionText = 'The destination changes, and the old one still has open alerts.';
 
-function strandingText(reasons: readonly LeftBehind[]): string {
+function leftBehindText(reasons: readonly LeftBehind[]): string {
   const [first] = reasons;
   if (first === undefined) return 'This change may leave open alerts behind.';
 

@@ -71,48 +71,73 @@ function readSelection(task: TaskVersion) {
  * or if the new script doesn't compile.
  */
 export function judgeEdit(before: TaskVersion, after: TaskVersion): LeftBehindJudge | null {
+  const edit = compareVersions(before, after);
+  if (edit.next.outline.known === 'nothing') return null;
+
+  const isHarmless = edit.addedConditions.length === 0 && edit.readsSameData && edit.raisesSameAlerts;
+  if (isHarmless) return null;
+
+  return (alert) => {
+    const wasRaisedByOld = isRaisedOnlyBy(alert, edit.old, []);
+    if (!wasRaisedByOld) return null;
+    return judgeId(alert, edit) ?? judgeReceiver(alert, edit) ?? judgeFilters(alert, edit);
+  };
+}
+
+type Selection = ReturnType<typeof readSelection>;
+type Edit = ReturnType<typeof compareVersions>;
+
+function compareVersions(before: TaskVersion, after: TaskVersion) {
   const old = readSelection(before);
   const next = readSelection(after);
-  if (next.outline.known === 'nothing') return null;
-
   const oldConditions = new Set(old.nodes.flatMap(conditionsIn).map(conditionText));
-  const added = next.nodes.flatMap(conditionsIn).filter((condition) => !oldConditions.has(conditionText(condition)));
+  const isAdded = (condition: Node): boolean => !oldConditions.has(conditionText(condition));
 
   // The kind of a handler in the script whose receiver the edit drops, if there is one.
   const lostKind = lostScriptReceiver(old.outline, next.outline);
 
-  const readsSameData = old.inputKey === next.inputKey;
-  const raisesSameAlerts = old.alertsKey === next.alertsKey && lostKind === undefined;
-  if (added.length === 0 && readsSameData && raisesSameAlerts) return null;
-
-  return (alert) => {
-    // An alert is stranded if one of the first tasks makes such IDs, and none of the second ones does.
-    const wasRaisedByOld = strandedBy(alert, [old], []) !== undefined;
-    if (!wasRaisedByOld) return null;
-
-    const isUnknownToNext = strandedBy(alert, [old], [next]) !== undefined;
-    const isFromScriptHandler = taskOfTopic(alert.topic) !== undefined;
-
-    if (isUnknownToNext) {
-      const hasTopic = topicsIn(next.outline).includes(alert.topic) || isFromScriptHandler;
-      return {
-        isCertain: true,
-        why: hasTopic ? `the rule no longer raises ${alert.id}` : `the rule leaves the topic ${alert.topic}`,
-      };
-    }
-
-    if (lostKind !== undefined && isFromScriptHandler) {
-      const receiver = next.handlerKinds.includes(lostKind) ? `its old ${lostKind} address` : lostKind;
-      return { isCertain: true, why: `the script no longer sends to ${receiver}`, losesReceiver: true };
-    }
-
-    const tags = namingTags(alert.id, alert.tags ?? {});
-    const isReached = next.nodes.some((node) => node.kind === 'alert' && mayReach(node, tags));
-    if (!isReached) return { isCertain: true, why: `the rule no longer watches ${alertSubject(alert)}` };
-
-    const isStillWatched = readsSameData && added.every((condition) => testTags(condition, tags) === true);
-    return isStillWatched ? null : { isCertain: false, why: `the rule may no longer watch ${alertSubject(alert)}` };
+  return {
+    old,
+    next,
+    lostKind,
+    addedConditions: next.nodes.flatMap(conditionsIn).filter(isAdded),
+    readsSameData: old.inputKey === next.inputKey,
+    raisesSameAlerts: old.alertsKey === next.alertsKey && lostKind === undefined,
   };
+}
+
+/** Whether `version` makes such an ID in the alert's topic, and none of the `others` does. */
+function isRaisedOnlyBy(alert: OpenAlert, version: Selection, others: readonly Selection[]): boolean {
+  return strandedBy(alert, [version], others) !== undefined;
+}
+
+const isFromScriptHandler = ({ topic }: OpenAlert): boolean => taskOfTopic(topic) !== undefined;
+
+/** Null if the new version still makes the alert's ID, in its topic. */
+function judgeId(alert: OpenAlert, { old, next }: Edit): LeftBehind | null {
+  if (!isRaisedOnlyBy(alert, old, [next])) return null;
+
+  const keepsTopic = topicsIn(next.outline).includes(alert.topic) || isFromScriptHandler(alert);
+  const why = keepsTopic ? `the rule no longer raises ${alert.id}` : `the rule leaves the topic ${alert.topic}`;
+  return { isCertain: true, why };
+}
+
+/** Null unless the script has sent the alert itself, and loses a receiver. */
+function judgeReceiver(alert: OpenAlert, { next, lostKind }: Edit): LeftBehind | null {
+  if (lostKind === undefined || !isFromScriptHandler(alert)) return null;
+
+  const receiver = next.handlerKinds.includes(lostKind) ? `its old ${lostKind} address` : lostKind;
+  return { isCertain: true, why: `the script no longer sends to ${receiver}`, losesReceiver: true };
+}
+
+/** Null if points with the alert's tags certainly still get through to an alert node. */
+function judgeFilters(alert: OpenAlert, { next, readsSameData, addedConditions }: Edit): LeftBehind | null {
+  const tags = namingTags(alert.id, alert.tags ?? {});
+  const isReached = next.nodes.some((node) => node.kind === 'alert' && mayReach(node, tags));
+  if (!isReached) return { isCertain: true, why: `the rule no longer watches ${alertSubject(alert)}` };
+
+  const isStillWatched = readsSameData && addedConditions.every((condition) => testTags(condition, tags) === true);
+  return isStillWatched ? null : { isCertain: false, why: `the rule may no longer watch ${alertSubject(alert)}` };
 }
 
 /** The conditions that a point must all meet to pass this node. */

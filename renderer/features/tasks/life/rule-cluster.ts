@@ -29,7 +29,7 @@ export function findTargets(
   { sharing }: RuleCluster,
   row: Row<unknown>,
   members: readonly string[],
-  isTemplate = false,
+  { isTemplate = false } = {},
 ): RuleTargets {
   const { id } = row;
   const definition = { id, isTemplate };

@@ -32,34 +32,42 @@ export function useEndPlaying(): EndPlaying {
 
     const isWritten = (name: string | null): name is string => series.some((written) => written.name === name);
 
-    // The lab may be simulating three things for a rule. First, the series of *Make it fire*.
-    const raising = incidentSeriesName(task.id);
-    const incident = incidents.open.find(({ name }) => name === raising);
+    /** Ends the series of *Make it fire*. */
+    const endIncident = async (): Promise<void> => {
+      const name = incidentSeriesName(task.id);
+      const incident = incidents.open.find((open) => open.name === name);
 
-    // A timed end writes normal values, which give the OK to other rules that have fired on the same points.
-    if (incident?.end?.seconds !== undefined) await incidents.end(incident);
-    else if (isWritten(raising)) await actions.writeSeries(raising, null);
+      // A timed end writes normal values, which give the OK to other rules that have fired on the same points.
+      if (incident?.end?.seconds !== undefined) await incidents.end(incident);
+      else if (isWritten(name)) await actions.writeSeries(name, null);
+    };
 
-    const answering = members.filter(({ process }) => process === 'running').map(({ name }) => name);
+    /** Ends the series of the form's *Simulate data*, unless another rule has the same one. */
+    const endFormSeries = async (others: readonly ListedTask[]): Promise<void> => {
+      const name = formSeriesName(task);
+      if (isWritten(name) && !others.some((other) => formSeriesName(other) === name))
+        await actions.writeSeries(name, null);
+    };
+
+    /** Ends a ready-made rule's incident on the sample hosts, unless another task was made from that rule too. */
+    const endSampleIncidents = async (others: readonly ListedTask[]): Promise<void> => {
+      for (const rule of incidentRule.options) {
+        const isOfRule = (candidate: ListedTask): boolean => isMadeFrom(rule, shippedScript(rule), candidate);
+        const hosts = data.hosts.filter((host) => host.incident === rule);
+        const isOrphaned = hosts.length > 0 && isOfRule(task) && !others.some(isOfRule);
+        if (isOrphaned) for (const { host } of hosts) await actions.incident(host, null);
+      }
+    };
+
+    await endIncident();
 
     // The task itself is left out, because a member that shares it might not have heard of the change yet.
+    const answering = members.filter(({ process }) => process === 'running').map(({ name }) => name);
     const remaining = (await readTasks(api, answering)).filter(({ id }) => id !== task.id);
-    const others = remaining.filter(({ id }) => id !== newName);
+    const otherRules = remaining.filter(({ id }) => id !== newName);
 
-    // Second, the series of the form's *Simulate data*, unless another rule has the same one.
-    const formSeries = formSeriesName(task);
-    if (isWritten(formSeries) && !others.some((other) => formSeriesName(other) === formSeries))
-      await actions.writeSeries(formSeries, null);
-
-    // Third, a ready-made rule's incident on the sample hosts, unless another task was made from that rule too.
-    for (const rule of incidentRule.options) {
-      const isOfRule = (candidate: ListedTask): boolean => isMadeFrom(rule, shippedScript(rule), candidate);
-      const hosts = data.hosts.filter((host) => host.incident === rule);
-      if (hosts.length === 0 || !isOfRule(task) || others.some(isOfRule)) continue;
-
-      for (const { host } of hosts) await actions.incident(host, null);
-    }
-
+    await endFormSeries(otherRules);
+    await endSampleIncidents(otherRules);
     leaveTopic(task, remaining);
   };
 }

@@ -88,8 +88,7 @@ async function reload(cluster: RuleCluster, row: TaskRow): Promise<void> {
 }
 
 async function removeTemplate(cluster: RuleCluster, row: TemplateRow): Promise<void> {
-  const isTemplate = true;
-  const targets = findTargets(cluster, row, row.holders, isTemplate);
+  const targets = findTargets(cluster, row, row.holders, { isTemplate: true });
   const changed = await changeRule(cluster, { ...targets, kind: 'delete-template' }, { isDestructive: () => true });
   if (changed.members.length === 0) return;
 

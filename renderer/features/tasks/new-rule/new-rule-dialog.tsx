@@ -36,10 +36,10 @@ export function NewRuleDialog({ tasks, templates }: NewRuleDialogProps): ReactEl
   const isRead = data !== null && error === null;
   const measurements = useMemo(() => dataStarts(known, tasks), [known, tasks]);
   const shipped = useMemo(() => shippedStarts(isRead ? known : null, tasks), [isRead, known, tasks]);
-  const ownTemplates = templateStarts(templates, tasks).filter(({ id }) => matches(id));
-  const ownData = measurements.filter(({ name, measurement }) => matches(name, ...measurement.fields));
+  const matchingTemplates = templateStarts(templates, tasks).filter(({ id }) => matches(id));
+  const matchingData = measurements.filter(({ name, measurement }) => matches(name, ...measurement.fields));
 
-  const roomForData = ownTemplates.length > 0 ? firstRows.aboveTemplates : firstRows.alone;
+  const roomForData = matchingTemplates.length > 0 ? firstRows.aboveTemplates : firstRows.alone;
 
   const foot = (
     <>
@@ -79,12 +79,20 @@ export function NewRuleDialog({ tasks, templates }: NewRuleDialogProps): ReactEl
         <div className="flex min-h-0 flex-1 @max-[640px]:flex-col @max-[640px]:overflow-y-auto">
           <div className={classes(column, '@min-[640px]:w-[46.5%] @min-[640px]:border-r')}>
             {!isSearching && <UnsavedDraft templates={templates} />}
-            <Group title="From your data" note={dataNote(error?.message, isRead, known.length, ownData.length)}>
-              <DataRows starts={ownData} foldAfter={isSearching ? Infinity : roomForData} />
+            <Group
+              title="From your data"
+              note={dataNote({
+                error: error?.message,
+                isRead,
+                measurements: known.length,
+                matching: matchingData.length,
+              })}
+            >
+              <DataRows starts={matchingData} foldAfter={isSearching ? Infinity : roomForData} />
             </Group>
-            {ownTemplates.length > 0 && (
+            {matchingTemplates.length > 0 && (
               <Group title="From a template">
-                {ownTemplates.map(({ id, tasks: users }) => (
+                {matchingTemplates.map(({ id, tasks: users }) => (
                   <StartRow
                     key={id}
                     icon={LayoutTemplate}
@@ -112,7 +120,14 @@ export function NewRuleDialog({ tasks, templates }: NewRuleDialogProps): ReactEl
 const column = 'flex min-w-0 flex-col gap-6 border-line-1 px-3 pt-4 pb-3 @min-[640px]:overflow-y-auto';
 const rowShape = 'h-[34px] rounded-sm px-3';
 
-function dataNote(error: string | undefined, isRead: boolean, measurements: number, matching: number): string {
+interface DataState {
+  readonly error: string | undefined;
+  readonly isRead: boolean;
+  readonly measurements: number;
+  readonly matching: number;
+}
+
+function dataNote({ error, isRead, measurements, matching }: DataState): string {
   if (error !== undefined) return `The data could not be read: ${error.replace(/\.?$/, '.')}`;
   if (!isRead) return 'Reading the measurements…';
   if (measurements === 0) return 'No data has arrived yet.';

@@ -47,13 +47,12 @@ export function useSimulation(task: string, script: string): Simulation {
     [task, script],
   );
 
-  // The sample host for that incident: the one that has it already, or else a calm one, preferably the usual web-03.
-  const calm = hosts.filter(({ incident }) => incident === null);
   const affected = hosts.find(({ incident }) => incident === rule);
-  const host = (affected ?? calm.find((candidate) => candidate.host === 'web-03') ?? calm[0] ?? hosts[0])?.host;
+  const host = (affected ?? preferredHost(hosts))?.host;
 
-  // Without a ready-made incident, the lab makes up a series. One that is `open` already must be ended as such.
-  if (rule === undefined || host === undefined || open !== undefined) {
+  // A made-up series that is `open` already must be ended as such.
+  const usesMadeUpSeries = rule === undefined || host === undefined || open !== undefined;
+  if (usesMadeUpSeries) {
     const fire = async () => setTried({ at: wallNow(), refusal: await incidents.raiseTask(task) });
     return { task, tried, fire, incident: null, end: open === undefined ? null : () => incidents.end(open) };
   }
@@ -67,6 +66,12 @@ export function useSimulation(task: string, script: string): Simulation {
 
   const incident = `${host} ${ruleIncidents[rule].does}. Meanwhile the lab shortens ${shortTimesText(rule)}.`;
   return { task, tried, fire, incident, end: () => actions.incident(host, null) };
+}
+
+/** A calm host if there is one, and preferably the usual web-03. */
+function preferredHost(hosts: HostState['data']['hosts']) {
+  const calm = hosts.filter(({ incident }) => incident === null);
+  return calm.find(({ host }) => host === 'web-03') ?? calm[0] ?? hosts[0];
 }
 
 interface FireButtonProps {

@@ -42,8 +42,8 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
   const { content, rule } = draft;
   const { isTemplate = false } = content;
   const vars = useStable(content.vars ?? {});
-  const settled = useDeferredValue(content.script);
-  const script = useMemo(() => new ScriptNodes(settled, varsOf(vars)), [settled, vars]);
+  const deferredScript = useDeferredValue(content.script);
+  const nodes = useMemo(() => new ScriptNodes(deferredScript, varsOf(vars)), [deferredScript, vars]);
 
   // `pane.seen.sight` is the result of replaying the draft on data.
   const pane = useViewPane({ ...viewSubject(draft), row: task, isRedirected: destination.changesHandler });
@@ -53,7 +53,7 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
       <div className="flex min-w-0 flex-1 @max-[760px]:flex-col @max-[760px]:overflow-y-auto">
         {tab === 'script' ? (
           <ScriptPane
-            {...{ draft, pane, counters, script }}
+            {...{ draft, pane, counters, nodes }}
             name={task?.facts.name ?? content.id}
             isHidden={task !== undefined && hasHiddenScript(task.model)}
             onEdit={onEditScript}
@@ -83,7 +83,8 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
         )}
         {!isTemplate && (
           <ViewPane
-            {...{ pane, counters, script }}
+            {...{ pane, counters }}
+            script={nodes}
             editorOf={(threshold) => thresholdEditor(draft, threshold)}
             className="border-line-1 @max-[760px]:h-[520px] @max-[760px]:shrink-0 @max-[760px]:border-t @min-[760px]:flex-[3] @min-[760px]:border-l"
           />
@@ -99,17 +100,16 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
  */
 function viewSubject({ content, rule, variables }: TaskDraft): Pick<ViewSubject, 'draft' | 'unfinished'> {
   const draft = versionOf(content);
-  if (content.isTemplate === true) return { draft: { ...draft, script: '' } };
+  const nothing = { ...draft, script: '' };
+  if (content.isTemplate === true) return { draft: nothing };
 
   const missing = variables.find(({ isMissing, preset }) => isMissing && preset === null);
-  if (missing !== undefined) return { draft: { ...draft, script: '' }, unfinished: `Give ${missing.name} a value.` };
+  if (missing !== undefined) return { draft: nothing, unfinished: `Give ${missing.name} a value.` };
   if (rule === null || missingIn(rule).length === 0) return { draft };
 
   const standIn = withAmount(rule, 'crit', 0);
-  return {
-    draft: { ...draft, script: missingIn(standIn).length === 0 ? scriptOf(standIn) : '' },
-    unfinished: askFor(rule),
-  };
+  const lacksOnlyThreshold = missingIn(standIn).length === 0;
+  return { draft: lacksOnlyThreshold ? { ...draft, script: scriptOf(standIn) } : nothing, unfinished: askFor(rule) };
 }
 
 /** What one key press changes a threshold by. */
@@ -139,21 +139,21 @@ interface ScriptPaneProps {
   readonly name: string;
   readonly pane: ViewPaneState;
   readonly counters: MemberCounters;
-  readonly script: ScriptNodes;
+  readonly nodes: ScriptNodes;
   /** The login may not read the script, and has got a stand-in that doesn't compile. */
   readonly isHidden: boolean;
   readonly onEdit: () => void;
 }
 
-function ScriptPane({ draft, name, pane, counters, script: nodes, isHidden, onEdit }: ScriptPaneProps): ReactElement {
+function ScriptPane({ draft, name, pane, counters, nodes, isHidden, onEdit }: ScriptPaneProps): ReactElement {
   const { script, isTemplate = false } = draft.content;
   const vars = useStable(draft.content.vars ?? {});
-  const settled = useDeferredValue(script);
+  const deferredScript = useDeferredValue(script);
 
   // A new task has no saved script, so none of its lines counts as edited.
   const isNew = draft.start !== null;
-  const saved = isNew ? settled : draft.text.base;
-  const edited = useMemo(() => editedLines(saved, settled), [saved, settled]);
+  const saved = isNew ? deferredScript : draft.text.base;
+  const edited = useMemo(() => editedLines(saved, deferredScript), [saved, deferredScript]);
   const { notes, marked } = useLineMarks(pane, counters, nodes, edited);
 
   const edit = (next: string): void => {

@@ -54,28 +54,33 @@ export async function saveOnMembers(
   const { content, base } = order;
   const seenScripts = [base ?? '', content.script];
 
-  /** Why the last attempt was refused as outdated. */
-  let remark: string | undefined;
+  /** Why the last attempt was refused as outdated, until the user has been told. */
+  let refusal: string | undefined;
 
   // Somebody may save again while the user is asked, so each answer is followed by another look.
   for (;;) {
-    // A new task has no `base`, so nobody can have changed it, unless an attempt has said so.
-    const mayConflict = base !== undefined || remark !== undefined;
+    const isNewTask = base === undefined;
+    const mayConflict = !isNewTask || refusal !== undefined;
     const others: OtherScripts = mayConflict ? await fetchOtherScripts(api, content, members, seenScripts) : new Map();
+    const hasConflict = others.size > 0 || refusal !== undefined;
 
-    if (others.size > 0 || remark !== undefined) {
-      const overwrites = await askToOverwrite(cluster.name, { id: content.id, base: base ?? '', others, remark });
+    if (hasConflict) {
+      const overwrites = await askToOverwrite(cluster.name, {
+        id: content.id,
+        base: base ?? '',
+        others,
+        remark: refusal,
+      });
       if (!overwrites) return;
 
       seenScripts.push(...others.keys());
-      remark = undefined;
-      continue;
+      refusal = undefined;
+    } else {
+      const outdated = await new TaskSave(cluster, order).run(members);
+      if (outdated === null) return;
+
+      refusal = failureSentence(outdated);
     }
-
-    const outdated = await new TaskSave(cluster, order).run(members);
-    if (outdated === null) return;
-
-    remark = failureSentence(outdated);
   }
 }
 
@@ -127,7 +132,9 @@ class TaskSave {
   #record({ members }: RuleOutcome, remark: string | undefined): void {
     for (const outcome of members) this.#outcomes.set(outcome.member, outcome);
     if (members.some(({ result }) => result === 'done')) this.#order.onDefined();
-    if (this.#isSaved || members.length === 0 || this.#failures().length > 0) return;
+
+    const haveAllSaved = members.length > 0 && this.#failures().length === 0;
+    if (this.#isSaved || !haveAllSaved) return;
 
     this.#isSaved = true;
     showSaved(this.#order.content.id, this.#outcomes, this.#isShared ? this.#cluster.sharing : null, remark);
@@ -140,9 +147,8 @@ class TaskSave {
     const failures = this.#failures();
     const [first] = failures;
 
-    // If no member has failed on the task itself, the usual question about what is left will do.
-    if (outcome.retry === null || outcome.members.length === 0 || first === undefined)
-      return askAboutRest(this.#cluster, outcome);
+    const hasTaskFailed = outcome.members.length > 0 && first !== undefined;
+    if (!hasTaskFailed || outcome.retry === null) return askAboutRest(this.#cluster, outcome);
 
     if (this.#isShared && first.result === 'refused') {
       const title = `${first.member} did not save ${content.id}.`;

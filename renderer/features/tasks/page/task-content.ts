@@ -52,9 +52,9 @@ export function enteredNewTask(form: NewTask, templates: readonly ListedTemplate
         : enteredScript({ ...blank, script: form.own }, form);
     case 'template': {
       const template = templates.find(({ id }) => id === form.template);
-      const isOnSomeMember = form.changes !== null;
-
-      return enteredFromTemplate({ ...blank, dbrps: form.dbrps ?? blank.dbrps }, template, form.values, isOnSomeMember);
+      const task = { ...blank, dbrps: form.dbrps ?? blank.dbrps };
+      const isPartlySaved = form.changes !== null;
+      return enteredFromTemplate(task, template, form.values, { isExisting: isPartlySaved });
     }
     case 'shipped': {
       const shipped = shippedScript(form.shipped);
@@ -79,12 +79,11 @@ export function enteredSavedTask(task: TaskContent, form: NewTask, templates: re
   if (template === undefined || task.script === '') return { ...withoutForm, content: task };
 
   // The first edit sets `form.template`, and copies all values into the form.
-  const isExisting = true;
   const isEdited = form.template !== '';
-  if (isEdited) return enteredFromTemplate(task, template, form.values, isExisting);
+  if (isEdited) return enteredFromTemplate(task, template, form.values, { isExisting: true });
 
   const values = Object.entries(task.vars ?? {}).map(([name, variable]) => [name, textOf(variable)] as const);
-  const entered = enteredFromTemplate(task, template, Object.fromEntries(values), isExisting);
+  const entered = enteredFromTemplate(task, template, Object.fromEntries(values), { isExisting: true });
   return { ...entered, content: { ...entered.content, vars: task.vars } };
 }
 
@@ -111,7 +110,7 @@ function enteredFromTemplate(
   task: TaskContent,
   template: ListedTemplate | undefined,
   values: NewTask['values'],
-  isExisting: boolean,
+  { isExisting }: { readonly isExisting: boolean },
 ): EnteredTask {
   if (template === undefined) return { ...withoutForm, formKind: 'template', content: task };
 

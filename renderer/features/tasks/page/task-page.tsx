@@ -141,7 +141,7 @@ function useHandOver(
     if (created === undefined) return;
 
     const key = isTemplate ? templateKey(content.id) : content.id;
-    if (setScript !== null) changeDraft(key, created.script, () => content.script, true);
+    if (setScript !== null) changeDraft(key, created.script, () => content.script, { isKept: true });
     onCreated(key);
   });
 }

@@ -74,7 +74,7 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
       holders: draft.holders,
       dialogue: { ...dialogue, prepare },
       next,
-      onSaved: marks.onFinished,
+      onSaved: marks.onSaved,
       onDefined: marks.onDefined,
     };
   };
@@ -82,14 +82,14 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
   const saveOn = (chosen: readonly string[], order: SaveOrder): Promise<void> =>
     saveOnMembers(cluster, api, order, chosen.length > 0 ? chosen : allMembers);
 
-  const run = async (order: SaveOrder): Promise<void> => {
+  const saveUnlessSaving = async (order: SaveOrder): Promise<void> => {
     if (isSaving.current) return;
 
     isSaving.current = true;
     await saveOn(members, order).finally(() => (isSaving.current = false));
   };
 
-  const chooseAndRun = async (order: SaveOrder): Promise<void> => {
+  const chooseAndSave = async (order: SaveOrder): Promise<void> => {
     const question = { content: order.content, ticked: members, outcomes: new Map(), left: [] };
     const chosen = await askForMembers(cluster, question);
     if (chosen !== null) await saveOn(chosen, order);
@@ -99,9 +99,9 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
     members,
     isShared,
     error,
-    save: (next) => run(orderFor(draft.content, next)),
-    choose: () => void chooseAndRun(orderFor(draft.content)),
-    saveDatabases: (dbrps) => run(orderFor({ ...draft.content, dbrps })),
+    save: (next) => saveUnlessSaving(orderFor(draft.content, next)),
+    choose: () => void chooseAndSave(orderFor(draft.content)),
+    saveDatabases: (dbrps) => saveUnlessSaving(orderFor({ ...draft.content, dbrps })),
   };
 }
 
@@ -130,7 +130,7 @@ function useSavedMarks({ start, form, content, text, change, discardForm }: Task
   return {
     // Once one member has a new task, its name is fixed, and further attempts change that task.
     onDefined: () => (isNew ? change({ name: content.id, changes: content.id }) : text.onSaved(content.script)),
-    onFinished: () => {
+    onSaved: () => {
       const isFormUnchanged = latest.current === form;
       if (isNew) change({ isSaved: true });
       else if (isFormUnchanged) discardForm();
@@ -163,20 +163,22 @@ async function saveService(
   const { handler, service, changesService, isNewOutside } = destination;
   if (handler === null) return ok(undefined);
 
+  const replacesSettings = changesService && service.need?.isOn === true;
+  if (replacesSettings) {
+    const choice = await ask<'yes' | 'no'>(cluster, (answer) => (
+      <ReplaceAddressDialog handler={handler} task={task} onClose={answer} />
+    ));
+    if (choice === 'no') return err(null);
+  }
+
   if (changesService) {
-    const replacesSettings = service.need?.isOn === true;
-    const isAgreed =
-      !replacesSettings ||
-      (await ask<boolean>(cluster, (answer) => (
-        <ReplaceAddressDialog handler={handler} task={task} onClose={answer} />
-      )));
-    const saved = isAgreed ? await service.save() : err(null);
+    const saved = await service.save();
     if (!saved.ok) return saved;
   }
 
-  // The answer must be in force before the rule's first alert.
+  // The dialog itself switches the lab, which must happen before the rule's first alert.
   const added = handlerReceiver(handler, [task]);
   if (canGoReal && isNewOutside)
-    await ask<boolean>(cluster, (answer) => <SendForRealDialog added={added} onClose={answer} />);
+    await ask<'yes' | 'no'>(cluster, (answer) => <SendForRealDialog added={added} onClose={answer} />);
   return ok(undefined);
 }

@@ -54,7 +54,7 @@ export function useTaskDraft(
   const place = { cluster, task: key };
 
   const form = useTaskForm(place);
-  const text = useDraft(key ?? '', row?.model.script ?? '', true);
+  const text = useDraft(key ?? '', row?.model.script ?? '', { isKept: true });
   const saved = task?.model;
   const script = text.text;
 

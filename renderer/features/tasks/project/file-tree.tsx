@@ -33,37 +33,37 @@ export interface TreeRow {
 
 const folderName = (path: string): string => (path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : 'scripts');
 
+const folderOrder = ['scripts', 'tasks', 'templates', 'handlers', 'tests'];
+
+function folderRank({ path }: ShownFile): number {
+  const rank = folderOrder.indexOf(folderName(path).split('/')[0] ?? '');
+  return rank < 0 ? folderOrder.length : rank;
+}
+
+function byFolder(a: ShownFile, b: ShownFile): number {
+  return (
+    folderRank(a) - folderRank(b) ||
+    folderName(a.path).localeCompare(folderName(b.path)) ||
+    a.path.localeCompare(b.path)
+  );
+}
+
 /** Files by folder, each followed by its tests. The lab's other tasks come last. */
 export function treeRows(files: readonly ShownFile[], otherTasks: readonly string[]): readonly TreeRow[] {
-  const order = ['scripts', 'tasks', 'templates', 'handlers', 'tests'];
-  const rankOf = ({ path }: ShownFile): number => {
-    const rank = order.indexOf(folderName(path).split('/')[0] ?? '');
-    return rank < 0 ? order.length : rank;
-  };
-
   const paths = new Set(files.map(({ path }) => path));
 
   // The first file that a test `uses` is the script that it tests.
   const testsByScript = grouped(files, ({ uses }) => uses[0] ?? '');
   const followsItsScript = (test: ShownFile): boolean => test.kind === 'test' && paths.has(test.uses[0] ?? '');
 
-  const top = files
-    .filter((file) => !followsItsScript(file))
-    .toSorted(
-      (a, b) =>
-        rankOf(a) - rankOf(b) || folderName(a.path).localeCompare(folderName(b.path)) || a.path.localeCompare(b.path),
-    );
+  const rowsWithTests = (file: ShownFile): readonly TreeRow[] => {
+    const tests = testsByScript.get(file.path) ?? [];
+    return [file, ...tests].map((shown) => ({ key: shown.path, group: folderName(file.path), file: shown }));
+  };
 
-  return [
-    ...top.flatMap((file) =>
-      [file, ...(testsByScript.get(file.path) ?? [])].map((shown) => ({
-        key: shown.path,
-        group: folderName(file.path),
-        file: shown,
-      })),
-    ),
-    ...otherTasks.map((key) => ({ key, group: 'only on the members', file: null })),
-  ];
+  const leading = files.filter((file) => !followsItsScript(file)).toSorted(byFolder);
+  const withoutFile = otherTasks.map((key) => ({ key, group: 'only on the members', file: null }));
+  return [...leading.flatMap(rowsWithTests), ...withoutFile];
 }
 
 interface FileTreeProps {

@@ -40,7 +40,7 @@ interface FileViewProps {
 
 export function FileView({ project, files, file, row }: FileViewProps): ReactElement {
   const { path, kind } = file;
-  const { text, edit } = useDraft(fileDraftName(project, path), file.text, true);
+  const { text, edit } = useDraft(fileDraftName(project, path), file.text, { isKept: true });
   const { save, dialog } = useSaveFile(project, file);
   const id = idOfFile(path);
   const isScript = path.endsWith('.tick');

@@ -42,7 +42,7 @@ export function NewFileDialog({
   const isOff = name === '' || problem !== null;
 
   const create = (): void => {
-    changeDraft(fileDraftName(project, path), '', (earlierDraft) => earlierDraft || text(name), true);
+    changeDraft(fileDraftName(project, path), '', (earlierDraft) => earlierDraft || text(name), { isKept: true });
     session.setState({ task: path });
     onClose();
   };

@@ -75,7 +75,7 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
                 bare
                 icon={PanelRightOpen}
                 aria-label="Open inspector"
-                onClick={() => setInspector(true, isNarrow)}
+                onClick={() => setInspector({ isOpen: true, isNarrow })}
               />
             )}
           </>

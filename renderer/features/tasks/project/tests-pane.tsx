@@ -58,7 +58,7 @@ export function TestsPane({ project, files, file }: TestsPaneProps): ReactElemen
   /** Drafts a version of the test that expects what has just happened, and opens it. */
   const update = (test: ShownFile, result: TestResult): void => {
     const withResults = test.testsProject === true ? withSentMessages : withExpectedAlerts;
-    changeDraft(fileDraftName(project, test.path), test.text, (text) => withResults(text, result), true);
+    changeDraft(fileDraftName(project, test.path), test.text, (text) => withResults(text, result), { isKept: true });
     session.setState({ task: test.path });
   };
 
@@ -79,7 +79,7 @@ export function TestsPane({ project, files, file }: TestsPaneProps): ReactElemen
           bare
           icon={PanelRightClose}
           aria-label="Close inspector"
-          onClick={() => setInspector(false, isNarrow)}
+          onClick={() => setInspector({ isOpen: false, isNarrow })}
         />
       </div>
       <div
@@ -130,7 +130,7 @@ function ShowDataButton({
     useDataChoice.setState({ kind: 'test', test: { task: idOfFile(tested.path), path: test.path } });
     session.setState({ task: tested.path });
     // In a narrow or low window, this pane covers the view.
-    if (isNarrow || isLow) setInspector(false, isNarrow);
+    if (isNarrow || isLow) setInspector({ isOpen: false, isNarrow });
   };
 
   return <Button onClick={show}>Show its data</Button>;

@@ -41,12 +41,12 @@ export function useSaveFile(
 
   const discard = (): void => {
     const text = draft?.text ?? '';
-    changeDraft(name, saved, () => saved, true);
+    changeDraft(name, saved, () => saved, { isKept: true });
     setConflict(null);
 
     showNote({
       title: `Your draft of ${path} was discarded.`,
-      actions: [{ label: 'Undo', run: () => changeDraft(name, saved, () => text, true) }],
+      actions: [{ label: 'Undo', run: () => changeDraft(name, saved, () => text, { isKept: true }) }],
     });
   };
 

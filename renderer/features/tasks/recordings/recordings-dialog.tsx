@@ -37,13 +37,13 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
   const isLab = useIsLab();
   const canChange = useCanChange();
   const replayed = useDataChoice(({ recording }) => recording);
-  const [chosen, setChosen] = useState<string | null>(replayed && keyOf(replayed));
+  const [chosenKey, setChosenKey] = useState<string | null>(replayed && keyOf(replayed));
 
   // Each is null unless its dialog is open: the one that records this kind of data, or the one that deletes.
-  const [kind, setKind] = useState<RecordKind | null>(null);
+  const [recordKind, setRecordKind] = useState<RecordKind | null>(null);
   const [deleting, setDeleting] = useState<Deletion | null>(null);
-  const shown = recordings?.find((recorded) => keyOf(recorded) === chosen) ?? recordings?.[0];
-  const recordLastMinutes = useLastMinutesAsRecording((member, id) => setChosen(keyOf({ member, id })));
+  const shown = recordings?.find((recorded) => keyOf(recorded) === chosenKey) ?? recordings?.[0];
+  const recordLastMinutes = useLastMinutesAsRecording((member, id) => setChosenKey(keyOf({ member, id })));
 
   const replayShown = (): void => {
     if (shown !== undefined)
@@ -53,22 +53,22 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
 
   // Each of the other dialogs takes this one's place.
   if (deleting !== null) return <DeleteDialog {...deleting} onClose={() => setDeleting(null)} />;
-  if (kind !== null)
+  if (recordKind !== null)
     return (
       <RecordDialog
-        kind={kind}
-        onKind={setKind}
-        onClose={() => setKind(null)}
-        onRecord={(member, id) => setChosen(keyOf({ member, id }))}
+        kind={recordKind}
+        onKind={setRecordKind}
+        onClose={() => setRecordKind(null)}
+        onRecord={(member, id) => setChosenKey(keyOf({ member, id }))}
       />
     );
 
   const recordButtons = canChange && (
     <>
-      <Button needs="change" icon={CircleDot} onClick={() => setKind('stream')}>
+      <Button needs="change" icon={CircleDot} onClick={() => setRecordKind('stream')}>
         Record the stream
       </Button>
-      <Button needs="change" icon={Database} onClick={() => setKind('query')}>
+      <Button needs="change" icon={Database} onClick={() => setRecordKind('query')}>
         Record a query
       </Button>
     </>
@@ -89,7 +89,7 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
             <RecordingList
               recordings={recordings}
               chosen={shown}
-              onChoose={(recorded) => setChosen(keyOf(recorded))}
+              onChoose={(recorded) => setChosenKey(keyOf(recorded))}
               onAskToDelete={setDeleting}
             />
             <RecordingDetails key={keyOf(shown)} recorded={shown} task={task} onAskToDelete={setDeleting} />
@@ -140,7 +140,7 @@ function RecordingDetails({
   const facts = useRecordedFacts(recorded);
   const isLab = useIsLab();
   const canChange = useCanChange();
-  const fits = task?.type === type && status === 'finished';
+  const canReplay = task?.type === type && status === 'finished';
 
   return (
     <section
@@ -171,8 +171,8 @@ function RecordingDetails({
           It was made for a {type} task, and this is a {task.type} task.
         </p>
       )}
-      {fits && canChange && <ReplayOnMember recorded={recorded} task={task.id} />}
-      {fits && isLab && <OfferCommand line={commandLine('kapacitor-lab', 'replay', id, '--task', task.id)} />}
+      {canReplay && canChange && <ReplayOnMember recorded={recorded} task={task.id} />}
+      {canReplay && isLab && <OfferCommand line={commandLine('kapacitor-lab', 'replay', id, '--task', task.id)} />}
     </section>
   );
 }

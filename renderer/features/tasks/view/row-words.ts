@@ -16,45 +16,54 @@ export interface RowWords {
 
 export const sideOf = (isAbove: boolean): string => (isAbove ? 'above' : 'below');
 
-/**
- * A claim has the members' `level` for a group, and its replay in `group`. A `cause` says why the two differ. The
- * replay's `standing` says where the value is: `near` a threshold, `beyond` it, `holding` until it has lasted long
- * enough, or past it only for a `brief` time. A condition without a threshold has a `state`.
- */
+/** A `claim` has the members' level for a group (undefined for OK), and in `group` what the replay has found. */
 export function rowWords(claim: Claim, view: RuleView | undefined, nowMs: number): RowWords {
   const { group, level, verdict, cause, alertCount, sharers } = claim;
-  if (verdict === 'differs' && cause !== undefined) return differingWords(claim, cause, nowMs);
-  if (view === undefined || group === undefined) return { ...sinceWords(claim, nowMs), text: '' };
-  if (group.change !== null && cause === undefined) return draftWords(group.change);
 
-  const words = level === undefined ? calmWords(group, view) : raisedWords(claim, group, view);
+  const differsFromReplay = verdict === 'differs' && cause !== undefined;
+  if (differsFromReplay) return differingWords(claim, cause, nowMs);
+
+  const lacksReplay = view === undefined || group === undefined;
+  if (lacksReplay) return levelSinceWords(claim, nowMs, '');
+
+  // What a draft changes is known only if the replay has had all of the members' alerts.
+  const draftChange = cause === undefined ? group.change : null;
+  if (draftChange !== null) return draftWords(draftChange);
+
+  const isRaised = level !== undefined;
+  const words = isRaised ? raisedWords(claim, group, view) : { text: calmText(group, view) };
   const remarks = [words.text];
-  if (level !== undefined && sharers > 0) remarks.push(`one alert with ${counted(sharers, 'other group')}`);
+  if (isRaised && sharers > 0) remarks.push(`one alert with ${counted(sharers, 'other group')}`);
   if (alertCount > 1) remarks.push(counted(alertCount, 'alert'));
 
   return { ...words, text: remarks.join('; ') };
 }
 
-/** The members' level, and why the replay has another one. */
+/** As in `Critical since 14:05, with 97; (why the replay differs); this row shows heat`. */
 function differingWords(claim: Claim, cause: Cause, nowMs: number): RowWords {
-  const { group, tested, value, mayBeInOpenAlert } = claim;
-  const strong = mayBeInOpenAlert === true ? 'May be part of an open alert' : 'OK on the members';
-  const withValue = tested === undefined ? '' : `, with ${valueWords(tested)}`;
+  const { level, group, tested: membersValue, value: replayedValue, mayBeInOpenAlert } = claim;
+  const withValue = membersValue === undefined ? '' : `, with ${valueWords(membersValue)}`;
 
-  const field = value === null ? null : (group?.field ?? null);
-  const shown = field === null ? '' : `; this row shows ${field}`;
-  return { strong, ...sinceWords(claim, nowMs), text: `${withValue}; ${causeWords(cause)}${shown}` };
+  const unchartedField = group?.field ?? null;
+  const showsUnchartedField = replayedValue !== null && unchartedField !== null;
+  const fieldNote = showsUnchartedField ? `; this row shows ${unchartedField}` : '';
+
+  const text = `${withValue}; ${causeWords(cause)}${fieldNote}`;
+  if (level !== undefined) return levelSinceWords(claim, nowMs, text);
+  return { strong: mayBeInOpenAlert === true ? 'May be part of an open alert' : 'OK on the members', text };
 }
 
-/** What the draft changes for the group. */
+/** The alert that the draft gains, loses or moves for the group, and then how many others it changes. */
 function draftWords(change: ViewChange): RowWords {
-  const { kind, spell, otherCount } = change;
-  const text = otherCount === 0 ? '' : `, and ${otherSpellWords(change)}`;
-  return { strong: capital(changeWords(change)), ...(kind === 'gained' && { level: spell.level }), text };
+  const strong = capital(changeWords(change));
+  const text = change.otherCount === 0 ? '' : `, and ${otherSpellWords(change)}`;
+  return change.kind === 'gained' ? { strong, level: change.spell.level, text } : { strong, text };
 }
 
-function sinceWords({ level, sinceMs }: Claim, nowMs: number): Omit<RowWords, 'text'> | undefined {
-  return level && { strong: `${capital(levelWords[level])} since ${startTime(sinceMs, nowMs)}`, level };
+/** As in `Critical since 14:05`, and then `text`. A group that is OK gets only the text. */
+function levelSinceWords({ level, sinceMs }: Claim, nowMs: number, text: string): RowWords {
+  if (level === undefined) return { text };
+  return { strong: `${capital(levelWords[level])} since ${startTime(sinceMs, nowMs)}`, level, text };
 }
 
 /** For a deadman, as in `silent for 48 s`. Null if the group sends, or the rule is no deadman. */
@@ -87,16 +96,20 @@ function distanceWords(group: ViewGroup, standing: Extract<Standing, { distance:
   return field === null ? distance : `${field} ${distance}`;
 }
 
+/** As in `6 above crit, for 2 min`, or `Critical since 14:05, now 3 below crit`. */
 function raisedWords(claim: Claim, group: ViewGroup, view: RuleView): RowWords {
   const { standing, field, reset } = group;
-  const since = sinceWords(claim, view.toMs);
-  const held = reset === null ? '' : `, held by ${reset}`;
-  const byField = field === null ? '' : `, by ${field}`;
-  if (standing.kind === 'unknown' || standing.kind === 'state') return { ...since, text: byField + held };
+  const heldByReset = reset === null ? '' : `, held by ${reset}`;
+
+  const hasNoThreshold = standing.kind === 'unknown' || standing.kind === 'state';
+  if (hasNoThreshold) {
+    const byField = field === null ? '' : `, by ${field}`;
+    return levelSinceWords(claim, view.toMs, byField + heldByReset);
+  }
 
   const distance = distanceWords(group, standing);
-  if (standing.kind !== 'beyond' || standing.level !== claim.level)
-    return { ...since, text: `, now ${distance}${held}` };
+  const valueExplainsLevel = standing.kind === 'beyond' && standing.level === claim.level;
+  if (!valueExplainsLevel) return levelSinceWords(claim, view.toMs, `, now ${distance}${heldByReset}`);
 
   const silence = silenceWords(group, view);
   if (silence !== null) return { strong: capital(silence), level: standing.level, text: '' };
@@ -105,35 +118,36 @@ function raisedWords(claim: Claim, group: ViewGroup, view: RuleView): RowWords {
   return { strong: distance, level: standing.level, text: `, for ${lasted}` };
 }
 
-function calmWords(group: ViewGroup, view: RuleView): RowWords {
+/** Why a group has no alert, as in `3 below warn`, or `Above warn for 2 min of the 5 min needed`. */
+function calmText(group: ViewGroup, view: RuleView): string {
   const { standing, field, series } = group;
-  const named = field === null ? '' : `${field}: `;
-  if (standing.kind === 'unknown') return { text: field ?? '' };
+  const fieldLabel = field === null ? '' : `${field}: `;
+  if (standing.kind === 'unknown') return field ?? '';
+  if (standing.kind === 'state') return fieldLabel + stateText(standing, view);
 
-  if (standing.kind === 'state') {
-    const mayBeOlderThanView = standing.sinceMs <= view.fromMs + 60_000;
-    const least = mayBeOlderThanView ? 'at least ' : '';
-    const lasted = `${least}${spanWords(view.toMs - Math.max(view.fromMs, standing.sinceMs))}`;
-    return { text: `${named}${standing.isMet ? 'Met' : 'Not met'} for ${lasted}` };
-  }
-
-  const beyond = `${sideOf(standing.isAbove)} ${thresholdWords[standing.level]}`;
+  const firingSide = `${sideOf(standing.isAbove)} ${thresholdWords[standing.level]}`;
   const silence = silenceWords(group, view);
   const distance = silence === null ? distanceWords(group, standing) : capital(silence);
+
   switch (standing.kind) {
-    case 'beyond':
-      if (standing.heldBy !== null) return { text: `${distance}, held back by ${standing.heldBy}` };
-      if (series > 1) return { text: `${distance}, but another of its ${series} series ends the alert` };
-      return { text: `${distance}, but not raised` };
-    case 'holding':
-      return { text: `${named}${capital(beyond)} for ${holdWords(standing, view.lacksLeadIn)}` };
-    case 'brief':
-      return {
-        text: `${named}Was ${beyond} at ${hourMinute(standing.atMs)}, but only for ${spanWords(standing.lastedMs)}`,
-      };
     case 'near':
-      return { text: distance };
+      return distance;
+    case 'beyond':
+      if (standing.heldBy !== null) return `${distance}, held back by ${standing.heldBy}`;
+      if (series > 1) return `${distance}, but another of its ${series} series ends the alert`;
+      return `${distance}, but not raised`;
+    case 'holding':
+      return `${fieldLabel}${capital(firingSide)} for ${holdWords(standing, view.lacksLeadIn)}`;
+    case 'brief':
+      return `${fieldLabel}Was ${firingSide} at ${hourMinute(standing.atMs)}, but only for ${spanWords(standing.lastedMs)}`;
   }
+}
+
+/** For a condition without a threshold, as in `Not met for at least 15 min`. */
+function stateText({ isMet, sinceMs }: Extract<Standing, { kind: 'state' }>, { fromMs, toMs }: RuleView): string {
+  const mayBeOlderThanView = sinceMs <= fromMs + 60_000;
+  const least = mayBeOlderThanView ? 'at least ' : '';
+  return `${isMet ? 'Met' : 'Not met'} for ${least}${spanWords(toMs - Math.max(fromMs, sinceMs))}`;
 }
 
 /** How much of a hold has passed, as in `2 min of the 5 min needed`. */

@@ -138,43 +138,56 @@ export function useTryData(source: TrySource | null): TryDataState {
     const wanted = JSON.parse(key) as TrySource | null;
     if (wanted === null) return;
 
-    let isStopped = false;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let hasFailed = false;
+    return keepReading(bridge, wanted, { isLab }, (answer) =>
+      setState((before) => {
+        if (answer.ok) return { key, read: { data: answer.value, error: null } };
 
-    const read = async (): Promise<void> => {
-      clearTimeout(timer);
-      hasFailed = false;
-      if (!document.hidden) {
-        const answer = await readTryData(bridge, wanted);
-        if (isStopped) return;
-
-        hasFailed = !answer.ok;
-
-        setState((before) => {
-          const last = before.key === key ? before.read.data : null;
-          return { key, read: answer.ok ? { data: answer.value, error: null } : { data: last, error: answer.error } };
-        });
-      }
-
-      // A hidden page has skipped its read, so even a connection tries again.
-      const readsAgain = wanted.kind === 'recent' && (isLab || document.hidden);
-      if (readsAgain) timer = setTimeout(() => void read(), refreshMs);
-    };
-
-    // When the user changes something on a member, refetch only if the last read failed, because this data can be
-    // large.
-    const stopListening = onChange(() => {
-      if (hasFailed) void read();
-    });
-    void read();
-
-    return () => {
-      stopListening();
-      isStopped = true;
-      clearTimeout(timer);
-    };
+        const lastData = before.key === key ? before.read.data : null;
+        return { key, read: { data: lastData, error: answer.error } };
+      }),
+    );
   }, [bridge, key, isLab]);
 
   return state.key === key ? state.read : nothingYet;
+}
+
+/** Reads the source now, and again when that is due. Returns a function that stops it. */
+function keepReading(
+  bridge: Bridge,
+  source: TrySource,
+  { isLab }: { readonly isLab: boolean },
+  onAnswer: (answer: Result<TryData, HostError>) => void,
+): () => void {
+  let isStopped = false;
+  let hasFailed = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  const read = async (): Promise<void> => {
+    clearTimeout(timer);
+    hasFailed = false;
+
+    if (!document.hidden) {
+      const answer = await readTryData(bridge, source);
+      if (isStopped) return;
+
+      hasFailed = !answer.ok;
+      onAnswer(answer);
+    }
+
+    // A hidden page has skipped its read, so even a connection tries again.
+    const readsAgain = source.kind === 'recent' && (isLab || document.hidden);
+    if (readsAgain) timer = setTimeout(() => void read(), refreshMs);
+  };
+
+  // The data can be large, so a change on a member repeats only a read that has failed.
+  const stopListening = onChange(() => {
+    if (hasFailed) void read();
+  });
+  void read();
+
+  return () => {
+    stopListening();
+    isStopped = true;
+    clearTimeout(timer);
+  };
 }

@@ -9,53 +9,54 @@ import type { Claim } from '../../../shared/rule-view/claims.ts';
 import type { GroupSpells } from './chart-content.ts';
 import type { ViewPaneState } from './use-view-pane.ts';
 
-/** A group's levels as the members have recorded them. An original knows only what is open. Null without a record. */
+/** A group's spells as the members have recorded them. An original knows only what is open. Null without a record. */
 export function useRecordedSpells(
   pane: ViewPaneState,
-  row: Claim | undefined,
+  claim: Claim | undefined,
   fromMs: number,
 ): readonly Spell[] | null {
-  const entries = useHistory(pane, row && { id: row.id })?.entries ?? null;
-  if (pane.record === null || row === undefined) return null;
+  const entries = useHistory(pane, claim ?? 'no group')?.entries ?? null;
+  if (pane.record === null || claim === undefined) return null;
 
-  const isAnythingKnown = entries !== null || row.alert !== undefined;
+  const isAnythingKnown = entries !== null || claim.alert !== undefined;
   if (!isAnythingKnown) return null;
 
-  return spellsSince(fromMs, recordedChanges(entries ?? [], row.id, isBatchTask(pane)), row);
+  return spellsSince(fromMs, recordedChanges(entries ?? [], claim.id, isBatchTask(pane)), claim);
 }
 
 /** The same for all groups but the chosen one. Null unless one page of the history has the whole range. */
-export function useOtherIncidents(
+export function useOtherGroupsSpells(
   pane: ViewPaneState,
   chosen: Claim | undefined,
   fromMs: number,
 ): GroupSpells[] | null {
-  const history = useHistory(pane, {});
+  const history = useHistory(pane, 'all groups');
   if (pane.record === null || history === null || history.next !== null) return null;
 
   const byId = grouped(history.entries, ({ id }) => id);
-  const rows = new Map(pane.claims.map((row) => [row.id, row]));
+  const claims = new Map(pane.claims.map((claim) => [claim.id, claim]));
   const open = new Map(pane.record.open.map((alert) => [alert.id, alert]));
   const ids = new Set([...byId.keys(), ...open.keys()]);
   ids.delete(chosen?.id ?? '');
 
   return Array.from(ids, (id) => {
-    const row = rows.get(id);
+    const claim = claims.get(id);
     const changes = recordedChanges(byId.get(id) ?? [], id, isBatchTask(pane));
     const alert = open.get(id);
     return {
-      name: row?.name ?? id,
-      spells: spellsSince(fromMs, changes, { alert, sinceMs: row?.sinceMs ?? alert?.sinceMs ?? 0 }),
+      name: claim?.name ?? id,
+      spells: spellsSince(fromMs, changes, { alert, sinceMs: claim?.sinceMs ?? alert?.sinceMs ?? 0 }),
     };
   });
 }
 
-/** The newest page of the rule's history in the view's range. Null without a filter, on an original, and until it has been read. */
-function useHistory({ record, subject, choice }: ViewPaneState, filter: { readonly id?: string } | undefined) {
+/** The newest page of the rule's history in the view's range. Null for no group, on an original, and until it has been read. */
+function useHistory({ record, subject, choice }: ViewPaneState, groups: Claim | 'all groups' | 'no group') {
   const [member = null] = useAnswering();
   const lacksHistory = useLacks('alerts');
-  const isWanted = record !== null && filter !== undefined && !lacksHistory;
+  const isWanted = record !== null && groups !== 'no group' && !lacksHistory;
 
+  const filter = typeof groups === 'string' ? {} : { id: groups.id };
   const request = getHistory({ task: subject.draft.task, ...filter, since: `${Math.ceil(choice.lengthMs / 60_000)}m` });
   return useLive(isWanted ? member : null, request, { everyMs: 5_000 }).value;
 }

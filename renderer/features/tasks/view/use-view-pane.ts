@@ -70,42 +70,51 @@ export function useViewPane(subject: ViewSubject): ViewPaneState {
   const canReplay = !isHidden && draft.script.trim() !== '';
   const question = canReplay ? { draft, saved: isEdited ? saved : null, chart, wanted, step: step ?? undefined } : null;
 
-  // The host replays live data, and the page's worker any other. The one that gets null does nothing.
-  const { lengthMs } = choice;
-  const live = useRuleView(isLive ? question : null, { lengthMs });
-  const sample = useSampleView(isLive ? null : question, choice);
-
-  // If the range was shortened for all groups, the chosen one is read again by itself.
-  const needsMore = isLive && chosen !== null && live.seen?.read.isShortened === true && live.seen.sight.canIsolate;
-  const alone = useRuleView(needsMore ? question : null, { lengthMs, only: chosen?.tags ?? {} }).seen?.sight;
+  const { replay, sample, alone } = useReplay(question, choice, chosen);
+  const lastSeen = canReplay ? replay.seen : null;
+  const replayTrouble = canReplay ? replay.trouble : null;
 
   // The last replay stays while the script is broken or unfinished, but only its curves still mean something.
-  const state = isLive ? live : sample;
-  const last = question === null ? null : state.seen;
-  const hasOnlyCurves = isAboutScript(state.trouble) || subject.unfinished !== undefined;
+  const hasOnlyCurves = isAboutScript(replay.trouble) || subject.unfinished !== undefined;
   const seen = useMemo(
-    () => (last && hasOnlyCurves ? { ...last, sight: onlyCurves(last.sight) } : last),
-    [last, hasOnlyCurves],
+    () => (lastSeen && hasOnlyCurves ? { ...lastSeen, sight: onlyCurves(lastSeen.sight) } : lastSeen),
+    [lastSeen, hasOnlyCurves],
   );
   const claims = useMemo(() => claimsOf(seen?.sight, record, alertSubject), [seen, record]);
 
   return {
-    ...state,
+    ...replay,
     seen,
-    trouble: isHidden ? { kind: 'hidden' } : question && state.trouble,
+    trouble: isHidden ? { kind: 'hidden' } : replayTrouble,
     subject,
     choice,
-    sample: isLive ? null : sample.data,
+    sample,
     isEdited,
     record,
     claims,
     chosen,
     choose,
-    alone: needsMore && alone?.groups.some(({ key }) => key === chosen.key) ? alone : undefined,
+    alone,
     setChart,
     step,
     openStep,
   };
+}
+
+/** The host replays live data, and the page's worker any other. A hook that gets no question does nothing. */
+function useReplay(question: Parameters<typeof useSampleView>[0], choice: DataChoice, chosen: GroupChoice | null) {
+  const { lengthMs } = choice;
+  const isLive = choice.kind === 'recent';
+  const live = useRuleView(isLive ? question : null, { lengthMs });
+  const sampled = useSampleView(isLive ? null : question, choice);
+
+  // If the range was shortened for all groups, the chosen one is read again by itself.
+  const readsAlone = isLive && chosen !== null && live.seen?.read.isShortened === true && live.seen.sight.canIsolate;
+  const alone = useRuleView(readsAlone ? question : null, { lengthMs, only: chosen?.tags ?? {} }).seen?.sight;
+  const hasChosenAlone = readsAlone && alone?.groups.some(({ key }) => key === chosen.key) === true;
+
+  if (!isLive) return { replay: sampled, sample: sampled.data, alone: undefined };
+  return { replay: live, sample: null, alone: hasChosenAlone ? alone : undefined };
 }
 
 /** The groups that get a curve whatever their rank: the chosen one, those with the worst open alerts, and the last to fire. */

@@ -9,7 +9,7 @@ import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
 import { chartContent } from './chart-content.ts';
-import { useOtherIncidents, useRecordedSpells } from './use-recorded-spells.ts';
+import { useOtherGroupsSpells, useRecordedSpells } from './use-recorded-spells.ts';
 import type { ViewPaneState } from './use-view-pane.ts';
 
 /** Returns what changes a threshold in the script, if anything does. */
@@ -30,7 +30,7 @@ export function ViewChart({ pane, view: ofAllGroups, rows, chosen, height, edito
   const isLive = pane.choice.kind === 'recent';
 
   const recorded = useRecordedSpells(pane, chosen, view.fromMs);
-  const recordedOthers = useOtherIncidents(pane, chosen, view.fromMs);
+  const recordedOthers = useOtherGroupsSpells(pane, chosen, view.fromMs);
 
   const { fromMs, lines, thresholds, lanes } = chartContent({
     view,

@@ -41,7 +41,8 @@ export function viewHeadline(situation: Situation): Headline {
 
   if (edit !== undefined) return failure ?? effectHeadline(view, claims, isLive, edit.isRedirected);
   if (failure === null) return levelsHeadline(situation, firing);
-  return isFiring ? { title: firingWords(firing, view, true), text: `${failure.title} ${failure.text}` } : failure;
+  if (!isFiring) return failure;
+  return { title: firingWords(firing, situation), text: `${failure.title} ${failure.text}` };
 }
 
 /** Why the replay has no values, if so. If the members have had points, it must not deny them. */
@@ -58,64 +59,93 @@ function describeFailure({ view, source, isLive, isUnseen, edit }: Situation, is
     : failure;
 }
 
+/** The headline of a replay that has values. */
 function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headline {
-  const { view, claims, record, isLive } = situation;
-  const differing = claims.filter(({ verdict }) => verdict === 'differs');
-  const difference = differenceWords(differing);
+  const groups = sortGroups(situation.claims);
+  return firing.length > 0 ? firingHeadline(situation, firing, groups) : calmHeadline(situation, groups);
+}
 
-  // The groups that are OK on the members and in the replay. `next` is the one that is nearest to firing.
+interface SortedGroups {
+  /** Those whose level on the members is not that of the replay. */
+  readonly differing: readonly Claim[];
+  /** Those that are OK in both. */
+  readonly calm: readonly ViewGroup[];
+  /** Of the calm ones with a current value: the one that is nearest to firing, and the others. */
+  readonly nearest: ViewGroup | undefined;
+  readonly others: readonly ViewGroup[];
+}
+
+function sortGroups(claims: readonly Claim[]): SortedGroups {
+  const differing = claims.filter(({ verdict }) => verdict === 'differs');
   const calmClaims = claims.filter(({ level, verdict }) => level === undefined && verdict !== 'differs');
   const calm = calmClaims.flatMap(({ group }) => group ?? []);
-  const [next, ...others] = calm.filter(({ value, isOld }) => value !== null && !isOld);
+  const [nearest, ...others] = calm.filter(({ value, isOld }) => value !== null && !isOld);
+  return { differing, calm, nearest, others };
+}
 
-  // "The other hosts" would include those that differ.
-  const rest = differing.some(({ level }) => level === undefined) ? '' : restWords(others, view);
+/** As in `web-1 is above the threshold of 90. web-2 is next, at 71.` */
+function firingHeadline(situation: Situation, firing: readonly Claim[], groups: SortedGroups): Headline {
+  const { nearest, differing } = groups;
+  const namesNearest = nearest !== undefined && hasChartedNumber(nearest);
+  const next = namesNearest ? ` ${nearest.name} is next, at ${valueWords(nearest.value)}.` : '';
+  const rest = namesNearest ? restWords(groups, situation.view) : '';
 
-  if (firing.length > 0) {
-    const isComparable = typeof next?.value === 'number' && next.standing.kind !== 'unknown' && next.field === null;
-    const isNext = isComparable && !isPlainDeadman(next);
-    const nextWords = isNext ? ` ${next.name} is next, at ${valueWords(next.value)}.` : '';
-    const title = firingWords(firing, view, record !== null) + nextWords;
-    return { title, text: `${difference} ${sharingWords(firing)} ${isNext ? rest : ''}` };
-  }
+  return {
+    title: firingWords(firing, situation) + next,
+    text: `${differenceWords(differing)} ${sharingWords(firing)} ${rest}`,
+  };
+}
 
-  const earlier = record === null ? replayedEarlier(view, isLive) : recordedEarlier(view, record);
-  if (differing.length > 0) return { title: 'Nothing is firing on the members.', text: `${difference} ${earlier}` };
+/** Whether the group's value is a number that can be compared with the chart's thresholds. */
+function hasChartedNumber(group: ViewGroup): boolean {
+  const { value, standing, field } = group;
+  return typeof value === 'number' && standing.kind !== 'unknown' && field === null && !isPlainDeadman(group);
+}
 
-  if (next === undefined) {
-    if (calm.some(({ isOld }) => isOld)) return { title: 'The values of all groups have stopped.', text: earlier };
-    return {
-      title: earlier || (view.captions.length === 0 ? 'This script has no alert.' : 'It tests no value.'),
-      text: '',
-    };
+/** As in `web-2 is nearest to the threshold of 90, at 71.` */
+function calmHeadline({ view, record, isLive }: Situation, groups: SortedGroups): Headline {
+  const { differing, calm, nearest } = groups;
+  const lastFiring = record === null ? replayedEarlier(view, isLive) : recordedEarlier(view, record);
+  if (differing.length > 0)
+    return { title: 'Nothing is firing on the members.', text: `${differenceWords(differing)} ${lastFiring}` };
+
+  if (nearest === undefined) {
+    if (calm.some(({ isOld }) => isOld)) return { title: 'The values of all groups have stopped.', text: lastFiring };
+
+    const whyNoValue = view.captions.length === 0 ? 'This script has no alert.' : 'It tests no value.';
+    return { title: lastFiring || whyNoValue, text: '' };
   }
 
   // What has happened in pasted lines or a recording says more than how they end.
-  if (!isLive) return { title: earlier || 'It would not have fired.', text: nearestWords(next, view) };
-  return { title: nearestWords(next, view), text: `${rest} ${earlier}` };
+  if (!isLive) return { title: lastFiring || 'It would not have fired.', text: nearestWords(nearest, view) };
+  return { title: nearestWords(nearest, view), text: `${restWords(groups, view)} ${lastFiring}` };
 }
 
-function firingWords([first, ...others]: readonly Claim[], view: RuleView, hasRecord: boolean): string {
-  const { length } = others;
-  const more = length === 0 ? '' : ` ${counted(length, 'other')} ${length === 1 ? 'fires' : 'fire'} too.`;
-  return first === undefined ? '' : firstFiringWords(first, view, hasRecord) + more;
+/** Describes the worst group, and counts the others. */
+function firingWords([worst, ...others]: readonly Claim[], { view, record }: Situation): string {
+  if (worst === undefined) return '';
+
+  const words = record === null ? replayedFiringWords(worst, view) : recordedFiringWords(worst, view);
+  if (others.length === 0) return words;
+  return `${words} ${counted(others.length, 'other')} ${others.length === 1 ? 'fires' : 'fire'} too.`;
 }
 
-function firstFiringWords(claim: Claim, view: RuleView, hasRecord: boolean): string {
-  const { name, group, value, level = 'INFO', sinceMs, verdict } = claim;
+/** As in `web-1 would be critical, at 97.` */
+function replayedFiringWords({ name, group, value, level = 'INFO' }: Claim, view: RuleView): string {
+  const would = `${name} would be ${levelWords[level]}`;
   const silence = group === undefined ? null : silenceWords(group, view);
+  if (silence !== null) return `${would}, because it has been ${silence}.`;
 
-  if (!hasRecord) {
-    const would = `${name} would be ${levelWords[level]}`;
-    if (silence !== null) return `${would}, because it has been ${silence}.`;
+  const withField = group?.field ? `with ${group.field} ` : '';
+  return typeof value === 'number' ? `${would}, ${withField}at ${valueWords(value)}.` : `${would}.`;
+}
 
-    const withField = group?.field ? `with ${group.field} ` : '';
-    return typeof value === 'number' ? `${would}, ${withField}at ${valueWords(value)}.` : `${would}.`;
-  }
-
+/** As in `web-1 is above the threshold of 90.` If the replay doesn't show why, it says only since when. */
+function recordedFiringWords({ name, group, level = 'INFO', sinceMs, verdict }: Claim, view: RuleView): string {
   const since = `${name} is ${levelWords[level]} since ${startTime(sinceMs, view.toMs)}`;
   if (group === undefined || verdict === 'differs') return `${since}.`;
 
+  const silence = silenceWords(group, view);
   if (silence !== null) return `${name} has been ${silence}.`;
   if (isPlainDeadman(group)) return `${since}.`;
 
@@ -166,11 +196,16 @@ function nearestWords(group: ViewGroup, view: RuleView): string {
 }
 
 /** Sums up the remaining groups, as in `The other 4 hosts are at 60 or less.` */
-function restWords(others: readonly ViewGroup[], { groupTags, groups, groupCount, thresholds }: RuleView): string {
+function restWords({ others, differing }: SortedGroups, view: RuleView): string {
+  const { groupTags, groups, groupCount, thresholds } = view;
+
+  // "The other hosts" would include one that is OK only on the members.
+  if (differing.some(({ level }) => level === undefined)) return '';
+
   const values = others.flatMap(({ value, field }) => (typeof value === 'number' && field === null ? value : []));
   const isAbove = thresholds[0]?.isAbove;
-  if (values.length === 0 || isAbove === undefined || thresholds.some((threshold) => threshold.isAbove !== isAbove))
-    return '';
+  const firesOnOneSide = isAbove !== undefined && thresholds.every((threshold) => threshold.isAbove === isAbove);
+  if (values.length === 0 || !firesOnOneSide) return '';
 
   const unlistedCount = groupCount - groups.length;
   const count = values.length + unlistedCount;
@@ -192,7 +227,7 @@ function replayedEarlier(view: RuleView, isLive: boolean): string {
   const last = view.events.find(({ level }) => level !== 'OK');
   if (last === undefined) return '';
 
-  const period = isLive ? ` ${periodWords(view, true)}` : '';
+  const period = isLive ? ` ${periodWords(view, isLive)}` : '';
   const when = `${last.name} at ${hourMinute(last.atMs)}`;
   return `It would have raised ${counted(view.eventCount, 'event')}${period}, and last fired for ${when}.`;
 }

@@ -42,9 +42,7 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
   const isLab = useIsLab();
   const [areRecordingsOpen, setRecordingsOpen] = useState(false);
 
-  // Another screen may have asked for one group. That becomes the first search, and is then forgotten.
-  const [search, setSearch] = useState(() => wantedGroup.getState().text);
-  useEffect(() => wantedGroup.setState({ text: '' }), []);
+  const [search, setSearch] = useGroupSearch();
 
   const dataButton = useRef<HTMLButtonElement>(null);
   // The menu item that has opened the dialog is gone, so the dialog can't return the focus by itself.
@@ -59,15 +57,12 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
   const arrived = useArrivalNote(pane, counters);
   const headline = paneHeadline(pane, { isLab, isUnseen: arrived?.isUnseen === true });
 
-  const notes = [
-    arrived?.text,
-    pane.sample?.isCut === true && cutNotice,
-    useUnheardTopic(view),
-    ...(view?.remarks ?? []),
-  ].filter(Boolean);
+  const unheardNote = useUnheardTopic(view);
+  const cutNote = pane.sample?.isCut === true ? cutNotice : null;
+  const notes = [arrived?.text, cutNote, unheardNote, ...(view?.remarks ?? [])].filter(Boolean);
 
   // Set if a complete replay needs more points than are read without asking.
-  const more = seen?.read.more;
+  const furtherRead = seen?.read.more;
 
   // The lists give way first, and then the chart.
   const chartHeight = Math.max(116, Math.min(340, height - (choice.kind === 'lines' ? 390 : 290)));
@@ -100,10 +95,11 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
             <ViewChart {...{ pane, view, rows, chosen, editorOf }} height={chartHeight} />
           </div>
         )}
-        {more !== undefined && (
+        {furtherRead !== undefined && (
           <p role="note" className="flex flex-wrap items-center gap-2 text-xs text-ink-2">
-            This rule’s windows and holds need about {figure(more.points)} points, which is too much to read unasked.
-            <Button onClick={() => pane.allow(more.consent)}>Read it</Button>
+            This rule’s windows and holds need about {figure(furtherRead.points)} points, which is too much to read
+            unasked.
+            <Button onClick={() => pane.allow(furtherRead.consent)}>Read it</Button>
           </p>
         )}
         {notes.length > 0 && subject.unfinished === undefined && (
@@ -119,6 +115,12 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
       {areRecordingsOpen && <RecordingsDialog task={subject.row?.model} onClose={closeRecordings} />}
     </section>
   );
+}
+
+/** Another screen may have asked for one group. That becomes the first search, and is then forgotten. */
+function useGroupSearch() {
+  useEffect(() => wantedGroup.setState({ text: '' }), []);
+  return useState(() => wantedGroup.getState().text);
 }
 
 function RecordButton({ onClick }: { readonly onClick: () => void }): ReactElement | null {

@@ -87,8 +87,10 @@ function useStaleness(): (name: string) => number | null {
   const now = useNow(1000);
 
   return (name) => {
-    const member = host === null ? undefined : memberOf(host.members, name);
-    if (member === undefined || host === null || host.members.length < 2) return null;
+    if (host === null || host.members.length < 2) return null;
+
+    const member = memberOf(host.members, name);
+    if (member === undefined) return null;
 
     // A lane is one direction of a link, with the key `FROM>TO`. A member that probes others is not stale.
     const outgoing = Object.entries(lanes).filter(([key]) => key.startsWith(`${name}>`));

@@ -26,6 +26,8 @@ interface DragOptions {
 /** Says what a drag has reached. Null while the movement is still a click. */
 type DragRule = (targets: DragTargets, from: Point, to: Point) => Drag | null;
 
+type DragEnd = 'dropped' | 'cancelled';
+
 export function useMapDrag(options: DragOptions): MapDrag {
   const [drag, setDrag] = useState<Drag | null>(null);
   const hasMoved = useRef(false);
@@ -51,10 +53,10 @@ export function useMapDrag(options: DragOptions): MapDrag {
       setDrag(reached);
     };
 
-    const onEnd = (isDropped: boolean): void => {
+    const onEnd = (how: DragEnd): void => {
       stopListening.current?.();
       setDrag(null);
-      if (isDropped && reached !== null) latest.current.onDrop(reached);
+      if (how === 'dropped' && reached !== null) latest.current.onDrop(reached);
     };
 
     stopListening.current = followPointer(onMove, onEnd);
@@ -72,20 +74,20 @@ export function useMapDrag(options: DragOptions): MapDrag {
 }
 
 /** Reports the pointer's moves, and its release or Escape. Returns the function that stops listening. */
-function followPointer(onMove: (event: PointerEvent) => void, onEnd: (isDropped: boolean) => void): () => void {
-  const onRelease = (): void => onEnd(true);
+function followPointer(onMove: (event: PointerEvent) => void, onEnd: (how: DragEnd) => void): () => void {
+  const onRelease = (): void => onEnd('dropped');
   const onKey = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape') onEnd(false);
+    if (event.key === 'Escape') onEnd('cancelled');
   };
 
   window.addEventListener('pointermove', onMove);
   window.addEventListener('pointerup', onRelease);
-  window.addEventListener('keydown', onKey, true);
+  window.addEventListener('keydown', onKey, { capture: true });
 
   return () => {
     window.removeEventListener('pointermove', onMove);
     window.removeEventListener('pointerup', onRelease);
-    window.removeEventListener('keydown', onKey, true);
+    window.removeEventListener('keydown', onKey, { capture: true });
   };
 }
 
