@@ -88,3 +88,13 @@ test.for([
 ])('says why it cannot make this fire: %s', ([script, part]) => {
   expect(incidentFor(taskOf(script), { tasks: [], series: [], isFollowing: false }).error).toContain(part);
 });
+
+test.for([
+  ['"depth" > 8', 4],
+  ['"depth" < 100', 150],
+])('finds other normal values if the real ones fire %s already', ([condition, calm]) => {
+  const incident = incidentFor(taskOf(jobs + alert(condition)), { tasks: [], series, isFollowing: false });
+
+  expect(incident.value.end.text).toBe(whole(calm));
+  expect(incident.value.raise).not.toContain(`depth: ${calm}i`);
+});

@@ -96,7 +96,12 @@ export function incidentFor(
   const lacksOwnGroup = models.value.length === 0;
   if (lacksOwnGroup) return err(sharedGroupRefusal);
 
-  const firing = findFiringChange(task, models.value.slice(0, mostSeries));
+  // The real values may fire the rule already. A made-up series then needs other normal values.
+  const tried = models.value.slice(0, mostSeries);
+  const copies = arrived.length === 0 ? [] : tried.filter((model) => !arrived.includes(model));
+  const calmed = copies.flatMap((copy) => withGuessedValues(task, copy));
+
+  const firing = findFiringChange(task, [...tried, ...calmed.slice(0, mostSeries)]);
   if (!firing.ok) return firing;
 
   const { model } = firing.value;
@@ -163,7 +168,7 @@ function findFiringChange(
 /** Takes the first model whose normal values are OK, and the first alert that an incident of it can fire. */
 function searchModels(players: readonly Player[], models: readonly RealSeries[]): Result<FiringChange, string> {
   const model = models.find((candidate) => arrivesAsOk(players, candidate));
-  if (model === undefined) return err('no simulated point gets through to its alert at the level OK');
+  if (model === undefined) return err(noCalmModelRefusal);
 
   let refusal = 'none of the values that the lab has tried reaches its condition';
 
@@ -201,6 +206,9 @@ function incidentStep(field: RealField, { changes }: Incident): string {
   return stepOf(change === undefined ? field : { ...field, perSecond: 0, ...change });
 }
 
+const noCalmModelRefusal =
+  'it has found no data that reaches the alert and leaves it at OK. Write points of your own, under Add data in Data';
+
 const sharedGroupRefusal =
   'simulated points would share one alert with your real ones, which would end it at once. Give it one alert for each value of a tag';
 
@@ -213,10 +221,31 @@ function assumedModels(task: Compiled, reads: readonly ReadData[]): Result<reado
   if (first.name === '') return err('it names no measurement, and none of its data has arrived');
   if (reads.some((read) => !isRead(read, first))) return err('it reads several measurements, and none has arrived');
 
-  const parts = task.definition.nodes.flatMap(lambdasOf).flatMap((lambda) => partsOf(lambda));
-  // The normal value is unknown, so several are tried: below, above and between the script's numbers.
+  return ok(assumedSeries(task.definition.nodes, first, guessNormalValues(task)));
+}
+
+/** Values that may leave the task at OK: below, above and between the script's numbers. */
+function guessNormalValues({ definition }: Compiled): readonly number[] {
+  const parts = definition.nodes.flatMap(lambdasOf).flatMap((lambda) => partsOf(lambda));
   const { low, high, above } = limitRange(numbersIn(parts));
-  return ok(assumedSeries(task.definition.nodes, first, [...new Set([low / 2 || 1, above, (low + high) / 2, 0])]));
+  return [...new Set([low / 2 || 1, above, (low + high) / 2, 0])];
+}
+
+/** One copy of the series for each guess, which all the numeric fields that the script names get. */
+function withGuessedValues(task: Compiled, series: RealSeries): readonly RealSeries[] {
+  const text = task.script + JSON.stringify(task.vars);
+
+  const withValue = (field: RealField, value: number): RealField => {
+    if (!text.includes(field.name)) return field;
+    if (field.type === 'float') return { ...field, value, perSecond: 0 };
+    if (field.type === 'int') return { ...field, value: BigInt(Math.trunc(value)), perSecond: 0 };
+    return field;
+  };
+
+  return guessNormalValues(task).map((value) => ({
+    ...series,
+    fields: series.fields.map((field) => withValue(field, value)),
+  }));
 }
 
 const isSample = ({ db, tags }: RealSeries): boolean => db === samplePlace.db && hosts.includes(tags['host'] ?? '');
