@@ -9,7 +9,7 @@ test('drops a label that would cover an earlier one, and keeps those beside and 
     { text: '5.2', x: 100, y: 40 },
   ];
 
-  expect(separateLabels(labels, 500).map(({ text }) => text)).toEqual(['44.9', '42.7', '5.2']);
+  expect(separateLabels(labels, 0, 500).map(({ text }) => text)).toEqual(['44.9', '42.7', '5.2']);
 });
 
 test('moves a label inside the right edge before it looks for overlaps', () => {
@@ -18,7 +18,7 @@ test('moves a label inside the right edge before it looks for overlaps', () => {
     { text: '42.7', x: 450, y: 20 },
   ];
 
-  expect(separateLabels(labels, 500)).toEqual([{ text: '44.9', x: 472, y: 20 }]);
+  expect(separateLabels(labels, 0, 500)).toEqual([{ text: '44.9', x: 472, y: 20 }]);
 });
 
 test('a missing value leaves a gap in the line', () => {
@@ -61,4 +61,8 @@ test.each([
   [[1_234_567_000, 1_234_568_000], '1.234567G 1.234568G'],
 ])('the ticks %j read %s', (ticks, words) => {
   expect(ticks.map((tick) => tickWords(tick, ticks)).join(' ')).toBe(words);
+});
+
+test("a dot's value stays out of the margin, where the thresholds have their labels", () => {
+  expect(separateLabels([{ text: '5.7', x: 30, y: 20 }], 60, 500)).toEqual([{ text: '5.7', x: 60, y: 20 }]);
 });

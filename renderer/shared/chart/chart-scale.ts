@@ -101,12 +101,16 @@ interface DotLabel {
 }
 
 /** Keeps labels within `right`, and drops each that would cover an earlier one: together they read as a wrong number. */
-export function separateLabels<Label extends DotLabel>(labels: readonly Label[], right: number): readonly Label[] {
+export function separateLabels<Label extends DotLabel>(
+  labels: readonly Label[],
+  left: number,
+  right: number,
+): readonly Label[] {
   const placed: Label[] = [];
 
   for (const label of labels) {
     const width = textWidth(label.text);
-    const x = Math.min(label.x, right - width);
+    const x = Math.max(left, Math.min(label.x, right - width));
     const covers = (other: Label): boolean =>
       Math.abs(other.y - label.y) < labelHeight && x < other.x + textWidth(other.text) && other.x < x + width;
 

@@ -255,7 +255,7 @@ function Plot({
             </text>
           </g>
         ))}
-      <Dots dots={dots} x={x} y={y} right={right} />
+      <Dots dots={dots} x={x} y={y} left={left} right={right} />
     </>
   );
 }
@@ -264,6 +264,7 @@ interface DotsProps {
   readonly dots: readonly ChartDot[];
   readonly x: (ms: number) => number;
   readonly y: (value: number) => number;
+  readonly left: number;
   readonly right: number;
 }
 
@@ -271,9 +272,11 @@ interface DotsProps {
 const mostLabels = 6;
 /** How far a label may reach into the chart's right margin. */
 const labelOverhang = 18;
+/** A label keeps this far from the left edge, where its own dot may be. */
+const dotClearance = 8;
 
 /** An OK has its value below it on the right, and another level above it on the left. The newest labels come first. */
-function Dots({ dots, x, y, right }: DotsProps): ReactElement {
+function Dots({ dots, x, y, left, right }: DotsProps): ReactElement {
   const labelled = dots.length <= mostLabels ? dots.toReversed() : [];
   const labels = labelled.map(({ atMs, value, level }) => {
     const text = valueWords(value);
@@ -289,7 +292,7 @@ function Dots({ dots, x, y, right }: DotsProps): ReactElement {
           <title>{`${level} at ${clock(atMs)}, with ${valueWords(value)}`}</title>
         </circle>
       ))}
-      {separateLabels(labels, right + labelOverhang).map((label) => (
+      {separateLabels(labels, left + dotClearance, right + labelOverhang).map((label) => (
         <text
           key={`${label.x} ${label.y}`}
           x={label.x}
