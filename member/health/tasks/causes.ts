@@ -58,8 +58,12 @@ const orIntended = 'If it is meant to be so, choose That is intended, or run kap
 const listed = { listsSubjects: true, ...quiet } as const;
 const missing = { impact: 'member', effect: 'Its alerts are missing.', scope: 'cluster', listsSubjects: true } as const;
 
-const missingDataText = ({ intake }: TaskRecord): string =>
-  intake === 'none' ? 'it has had no data' : 'points arrive, but none has reached its alert';
+const missingDataTexts = {
+  none: 'it has had no data',
+  arriving: 'its database gets points, but it has selected none',
+  selected: 'points arrive, but none has reached its alert',
+} as const;
+const missingDataText = ({ intake }: TaskRecord): string => missingDataTexts[intake];
 const pauseText = (record: TaskRecord): string => `${missingDataText(record)} for ${ageText(record.silentMs)}`;
 
 const udfGone = 'its UDF has exited, hung or closed its socket';

@@ -50,6 +50,12 @@ export function failureHeadline(view: RuleView, source: string, isLive: boolean)
   }
   if (stop === null || step === undefined) return null;
 
-  const closes = stop.untilMs === undefined || !isLive ? '' : ` That is by ${clock(stop.untilMs)}.`;
+  const closes = stop.untilMs === undefined || !isLive ? '' : windowEndWords(stop.untilMs, view.toMs);
   return { title: `The points stop at the ${step.title} in line ${step.line}.`, text: stop.reason + closes };
+}
+
+/** Only a later point closes a window, so its end may have passed. */
+function windowEndWords(endMs: number, nowMs: number): string {
+  if (endMs > nowMs) return ` It ends by ${clock(endMs)}.`;
+  return ` It has ended by ${clock(endMs)}, and no point has come since.`;
 }

@@ -227,3 +227,13 @@ test('an alert that is days old has its date', () => {
   expect(rows.find((row) => row.startsWith('c:'))).toMatch(/^c: Critical since 31 Dec 2026, 14:00/);
   expect(headline).toMatch(/c is critical since 31 Dec 2026, 14:00/);
 });
+
+test.for([
+  [minute(5), 'It ends by 14:10:00.'],
+  [minute(11), 'It has ended by 14:10:00, and no point has come since.'],
+])('says whether the window that is still collecting has ended', ([endMs, words]) => {
+  const script = `${from}|window().period(10m).every(10m)|mean('v').as('v')${alert()}`;
+  const { headline } = page(script, { at: (minutes) => (minutes === 0 ? fleet() : []), endMs });
+
+  expect(headline).toContain(words);
+});

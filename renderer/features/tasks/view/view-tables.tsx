@@ -33,7 +33,7 @@ interface ViewTablesProps {
   readonly script: ScriptNodes;
 }
 
-const orderWords = { changed: 'Changed first', 'last-fired': 'Last fired, then nearest', nearest: 'Nearest first' };
+const orderWords = { changed: 'Changed first', 'last-fired': 'Last fired first', nearest: 'Nearest first' };
 
 export function ViewTables(props: ViewTablesProps): ReactElement {
   const { pane, rows, order, chosen, search, onSearch, counters, script } = props;
