@@ -30,7 +30,7 @@ export const inputs: readonly string[] = [
 export const inputSeconds = 5;
 
 /** How many characters of its recent data a lab hands out at once. */
-export const mostRecentLength = 16_000_000;
+export const recentDataLimitChars = 16_000_000;
 
 /**
  * `hot`: idle CPU is below all the sample tasks' thresholds. `gap`: the host sends no data. `flapping`: the host

@@ -48,7 +48,7 @@ export async function openHost(setup: HostSetup): Promise<Result<OpenedHost, str
     host: setup.kind,
     scenarios: scenarios.map(summary),
     home: setup.home,
-    claim: (dir) => claim(dir, setup, () => made.opened),
+    lockFolder: (dir) => claim(dir, setup, () => made.opened),
   });
   if (!lab.ok) return lab;
   const player = new ScenarioPlayer(lab.value, scenarios);

@@ -14,7 +14,7 @@ test('a new member gets the tasks and services that the others agree on', { time
     host: 'browser',
     scenarios: [],
     home: null,
-    claim: null,
+    lockFolder: null,
   };
   const { value: lab } = await Lab.open({ ...setup, options: { name: 'common', dir, members: 2 } });
   onTestFinished(() => lab.stop().then(() => rmSync(dir, { recursive: true })));

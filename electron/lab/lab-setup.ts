@@ -13,9 +13,9 @@ export interface LabSetup {
   readonly home: string | null;
   /**
    * Locks the folder, making this process its only supervisor until the lock is released. If the folder already has a
-   * supervisor, the error names that process.
+   * supervisor, the error names that process. Null in tests, whose folders no other process uses.
    */
-  readonly claim: ((dir: string) => Promise<Result<Release, string>>) | null;
+  readonly lockFolder: ((dir: string) => Promise<Result<Release, string>>) | null;
 }
 
 export type Release = () => Promise<void>;

@@ -48,7 +48,7 @@ let dir = '';
 let lab: Lab;
 async function openLab(extra: Partial<PlanOptions> = {}): Promise<Lab> {
   const options = { name: 'test', dir, delayPerMemberMs: 2_000, ...extra };
-  const opened = await Lab.open({ options, programs, host: 'browser', scenarios: [], home: null, claim: null });
+  const opened = await Lab.open({ options, programs, host: 'browser', scenarios: [], home: null, lockFolder: null });
   if (!opened.ok) throw new Error(opened.error);
   return opened.value;
 }

@@ -229,8 +229,8 @@ export class Lab implements LabCore {
   }
 
   private async lockFolder(dir: string): Promise<Result<Release, LabError>> {
-    if (this.setup.claim === null) return ok(() => Promise.resolve());
-    const claimed = await this.setup.claim(dir);
+    if (this.setup.lockFolder === null) return ok(() => Promise.resolve());
+    const claimed = await this.setup.lockFolder(dir);
     if (claimed.ok) return claimed;
     updateLab(this, { status: 'failed', error: { step: 'ports', message: claimed.error, log: [] } });
     return failure('wrong-state', claimed.error);

@@ -2,7 +2,7 @@
 import { History } from 'lucide-react';
 import { Suspense, useEffect, useMemo, type PointerEvent, type ReactElement } from 'react';
 import { SaveExercise } from '../features/scenarios/save-exercise.tsx';
-import { useHost, useIsLab, useIsPast, useLab, useLacks } from '../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useHost, useIsLab, useIsPast, useLab } from '../shared/app/lab-context.tsx';
 import { useSession, type Screen } from '../shared/app/session.ts';
 import { Assignment } from '../shared/course/assignment.tsx';
 import { ReturnToLive } from '../shared/playback/past-actions.tsx';
@@ -65,8 +65,7 @@ function useScreen(id: Screen): ScreenPlace | undefined {
   const isPast = useIsPast();
   const isLab = useIsLab();
 
-  // Only InfluxData's Kapacitor lacks the API for alerts.
-  const areOriginals = useLacks('alerts');
+  const areOriginals = useHasOriginalApi();
 
   // What only a lab has needs live data, so a screen that shows the past leaves it out.
   const showsPast = isPast && screensWithPast.includes(id);

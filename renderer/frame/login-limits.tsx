@@ -2,18 +2,18 @@
 import { useMemo, type ReactElement, type ReactNode } from 'react';
 import { getLogin } from '../../member/api/routes/server.ts';
 import { useAnswering, useLive } from '../shared/api/use-live.ts';
-import { useHost, useLacks } from '../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useHost } from '../shared/app/lab-context.tsx';
 import { RefusalsContext, type Refusals } from '../ui/refusals.ts';
 
 export function LoginLimits({ children }: { readonly children: ReactNode }): ReactElement {
   const hasLogin = useHost(({ connection }) => connection !== null && connection.settings.login !== 'none');
   const [firstMember = null] = useAnswering();
 
-  // Only InfluxData's Kapacitor lacks the API for alerts, and it has no route for the login either.
-  const isInfluxDataServer = useLacks('alerts');
+  // InfluxData's Kapacitor has no route for the login.
+  const areOriginals = useHasOriginalApi();
 
   // With a null member nothing is asked. `login` is null until a member has answered.
-  const askedMember = hasLogin && !isInfluxDataServer ? firstMember : null;
+  const askedMember = hasLogin && !areOriginals ? firstMember : null;
   const login = useLive(askedMember, getLogin, { everyMs: 60_000 }).value;
 
   const refusals = useMemo((): Refusals => {

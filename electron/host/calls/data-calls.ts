@@ -2,7 +2,7 @@
 import type { FollowSource } from '../../../member/api/follow.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import type { RecentWrite, RequestInput, RequestOutput } from '../../contract/requests.ts';
-import { mostRecentLength } from '../../contract/sample-data.ts';
+import { recentDataLimitChars } from '../../contract/sample-data.ts';
 import { inSequence, shellWord, commandLine, curl } from '../../contract/shell-word.ts';
 import { readCopySource } from '../../deploy/lab/copy-record.ts';
 import { dropSubscriptions, readSubscriptions } from '../../lab/data/influx-subscriptions.ts';
@@ -68,7 +68,7 @@ async function recentWrites(
   { running, plan }: Lab,
   wanted: RequestInput<'data.recent'>,
 ): Promise<Result<RecentWrite[], LabError>> {
-  const own = (await running?.data.points.ask('recent', { ...wanted, length: mostRecentLength })) ?? ok([]);
+  const own = (await running?.data.points.ask('recent', { ...wanted, length: recentDataLimitChars })) ?? ok([]);
   if (!own.ok) return failure('unknown', own.error);
   if (running === null || plan.data.kind !== 'url') return own;
   const { url } = plan.data;

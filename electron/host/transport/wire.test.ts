@@ -38,7 +38,7 @@ beforeEach(async () => {
     host: 'browser',
     scenarios: [],
     home: null,
-    claim: null,
+    lockFolder: null,
   });
   if (!opened.ok) throw new Error(opened.error);
   lab = opened.value;

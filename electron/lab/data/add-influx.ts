@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { present } from '../../../member/base/assert.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
-import { mostRecentLength } from '../../contract/sample-data.ts';
+import { recentDataLimitChars } from '../../contract/sample-data.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { httpCall } from '../../watch/http-call.ts';
 import { failure, type LabError } from '../lab-error.ts';
@@ -13,7 +13,7 @@ import { portOffset } from '../provisioning/port-offset.ts';
 import { isPortFree } from '../provisioning/port-probe.ts';
 import type { RunningLab } from '../running-lab.ts';
 import { createDatabase, findInfluxd, influxConfigText, influxSpec, type InfluxPorts } from './influx-process.ts';
-import { createPlace } from './lab-influx.ts';
+import { createDatabaseAndPolicy } from './lab-influx.ts';
 
 const filledSeconds = 3_600;
 
@@ -59,12 +59,12 @@ async function startAndFill(
 
 /** No member has subscribed yet, so none gets these points twice. */
 async function writeRecentData({ data }: RunningLab, url: string): Promise<Result<unknown, string>> {
-  const recent = await data.points.ask('recent', { seconds: filledSeconds, length: mostRecentLength });
+  const recent = await data.points.ask('recent', { seconds: filledSeconds, length: recentDataLimitChars });
   if (!recent.ok) return recent;
 
   const byQuery = grouped(recent.value, ({ db, rp }) => new URLSearchParams({ db, rp }).toString());
   for (const [query, writes] of byQuery) {
-    const created = await createPlace(url, present(writes[0], 'a write'));
+    const created = await createDatabaseAndPolicy(url, present(writes[0], 'a write'));
     if (!created.ok) return created;
 
     const body = writes.map(({ lines }) => lines).join('');

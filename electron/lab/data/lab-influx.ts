@@ -35,7 +35,7 @@ export class LabInflux {
       if (!wasDroppedSince) return sent;
     }
 
-    const created = await createPlace(this.#url, write);
+    const created = await createDatabaseAndPolicy(this.#url, write);
     if (!created.ok) return created;
 
     const subscribed = await this.#subscribe(write);
@@ -118,7 +118,7 @@ export class LabInflux {
 }
 
 /** Creates a database and its retention policy, unless they exist. */
-export async function createPlace(
+export async function createDatabaseAndPolicy(
   url: string,
   { db, rp }: Pick<TimedLines, 'db' | 'rp'>,
 ): Promise<Result<unknown, string>> {

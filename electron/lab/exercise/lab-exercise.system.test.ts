@@ -27,7 +27,14 @@ function started(profile, onTestFinished) {
 async function start(profile, onTestFinished) {
   const home = mkdtempSync(join(tmpdir(), 'kl-exercise-'));
   const { value: options } = await openProfile({ name: 'class', text: profileText(profile) }, home, []);
-  const { value: lab } = await Lab.open({ options, programs, host: 'browser', scenarios: [], home: null, claim: null });
+  const { value: lab } = await Lab.open({
+    options,
+    programs,
+    host: 'browser',
+    scenarios: [],
+    home: null,
+    lockFolder: null,
+  });
   onTestFinished(() => lab.stop().then(() => rmSync(home, { recursive: true })));
   expect(await lab.start()).toEqual({ ok: true });
   return lab;

@@ -20,8 +20,10 @@ export function causeOf(
   // If no member reported publishing the alert, its owners are unknown, so check all members.
   const owners = record.owners.length > 0 ? record.owners : members.map(({ name }) => name);
   const since = publishedAt(record) - aftermathMs;
+  const isLinkOrProcessFault = ({ kind }: FaultSpan): boolean => !isInboxFault(kind) && !isMemberFault(kind);
+
   const fault = spans
-    .filter(({ kind, to }) => !isInboxFault(kind) && !isMemberFault(kind) && (to ?? Infinity) >= since)
+    .filter((span) => isLinkOrProcessFault(span) && (span.to ?? Infinity) >= since)
     .filter((span) => span.members.some((name) => owners.includes(name)))
     // A fault of the link between two owners explains more than one between an owner and another member.
     .toSorted((a, b) => countNonOwners(a, owners) - countNonOwners(b, owners))[0];
@@ -29,8 +31,9 @@ export function causeOf(
 
   const down = members.find(({ name, process }) => owners.includes(name) && /^(crashed|failed)$/.test(process));
   if (down !== undefined) return `${down.name} crashed while it was handling the alert`;
-  if (record.steps.some(({ did, note }) => did === 'failed' && /time(d )?out/i.test(note)))
-    return 'a request timed out, so it was made again';
+
+  const hasTimedOut = record.steps.some(({ did, note }) => did === 'failed' && /time(d )?out/i.test(note));
+  if (hasTimedOut) return 'a request timed out, so it was made again';
   return record.steps.some(({ did }) => did === 'took-over') ? 'the delay expired under load' : null;
 }
 

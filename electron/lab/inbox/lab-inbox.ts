@@ -46,15 +46,19 @@ export class LabInbox {
    */
   async redirectOutsideAlerts(isOn: boolean): Promise<Result<void, LabError>> {
     return this.lab.act(`kapacitor-lab inbox ${isOn ? 'on' : 'off'}`, async (running) => {
-      const { engine, isSandboxed } = running.context.plan;
+      const { engine, isSandboxed, isSandboxLiftable } = running.context.plan;
       if (engine.kind === 'path') return failure('refused', foreignEngineCatchesNothing);
-      if (running.context.plan.isSandboxLiftable === true && !isOn)
+
+      // A sandboxed lab may send only to its inbox. That can be lifted only if it is due to an untrusted folder.
+      const hasUntrustedFolder = isSandboxLiftable === true;
+      if (!isOn && hasUntrustedFolder)
         return failure(
           'refused',
           'the open folder is not trusted yet, so none of its alerts may reach the real targets',
         );
-      if (isSandboxed && !isOn)
+      if (!isOn && isSandboxed)
         return failure('refused', 'this lab holds copied tasks, so none of its alerts may reach the real targets');
+
       return running.redirectAlerts({ redirectsOutsideAlerts: isOn });
     });
   }

@@ -15,6 +15,8 @@ export interface KeptLine {
 }
 
 export const keptLines = 5_000;
+/** Old lines are dropped in bulk, once there are this many. */
+const trimAboveLines = keptLines * 1.2;
 const lineLimit = 16_384;
 
 export interface LogFileOptions {
@@ -28,7 +30,7 @@ export interface LogFileOptions {
 export class LogFile {
   private readonly options: LogFileOptions;
   private readonly file: BoundedFile;
-  private rest = '';
+  private unfinishedLine = '';
   private seq = 0;
   private readonly kept: KeptLine[] = [];
 
@@ -41,15 +43,15 @@ export class LogFile {
 
   /** Appends a chunk of output, which may end in the middle of a line. */
   write(chunk: string): void {
-    const lines = (this.rest + chunk).split('\n');
-    this.rest = (lines.pop() ?? '').slice(-lineLimit);
-    for (const line of lines) this.line(line.slice(0, lineLimit));
+    const lines = (this.unfinishedLine + chunk).split('\n');
+    this.unfinishedLine = (lines.pop() ?? '').slice(-lineLimit);
+    for (const line of lines) this.addLine(line.slice(0, lineLimit));
   }
 
   /** Call this when the process has exited. An unfinished last line then counts as complete. */
   flush(): void {
-    if (this.rest !== '') this.line(this.rest);
-    this.rest = '';
+    if (this.unfinishedLine !== '') this.addLine(this.unfinishedLine);
+    this.unfinishedLine = '';
   }
 
   /** The last lines, oldest first. */
@@ -62,10 +64,10 @@ export class LogFile {
     this.file.close();
   }
 
-  private line(text: string): void {
+  private addLine(text: string): void {
     const line = { seq: ++this.seq, at: Date.now(), text };
     this.kept.push(line);
-    if (this.kept.length > keptLines * 1.2) this.kept.splice(0, this.kept.length - keptLines);
+    if (this.kept.length > trimAboveLines) this.kept.splice(0, this.kept.length - keptLines);
     this.file.append(`${withTrueTime(text, this.options.trueTime)}\n`);
     this.options.onLine(line);
   }

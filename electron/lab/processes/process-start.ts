@@ -4,16 +4,12 @@
  */
 import { readFileSync } from 'node:fs';
 
+/** The numbers of the fields in /proc/PID/stat, as in proc(5). */
+const statFields = { state: 3, startTime: 22 };
+
 /** Returns an empty string if the system has no /proc, or if the process has exited. */
 export function processStart(pid: number): string {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // The start time is field 22. Count from the end of field 2 (the program's name, in parentheses), because that
-    // field may contain spaces.
-    return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] ?? '';
-  } catch {
-    return '';
-  }
+  return readStatField(pid, statFields.startTime);
 }
 
 /**
@@ -21,9 +17,16 @@ export function processStart(pid: number): string {
  * read.
  */
 export function processLetter(pid: number): string {
+  return readStatField(pid, statFields.state);
+}
+
+function readStatField(pid: number, field: number): string {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    return stat.slice(stat.lastIndexOf(')') + 2, stat.lastIndexOf(')') + 3);
+
+    // The program's name is in parentheses, and may contain spaces. The state is the first field after it.
+    const fieldsFromState = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+    return fieldsFromState[field - statFields.state] ?? '';
   } catch {
     return '';
   }

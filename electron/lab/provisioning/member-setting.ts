@@ -1,7 +1,7 @@
 /** `--set member.key=value`: sets one key in a member's kapacitor.conf, or in every member's with `all` or without a member. */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { isSectionName, top } from '../../../member/config/schema.ts';
+import { isSectionName, top as topLevelOptions } from '../../../member/config/schema.ts';
 import { shareTasksPath } from '../../contract/script-sharing.ts';
 
 export type SettingValue = string | number | boolean | string[];
@@ -28,8 +28,10 @@ export function withTaskSharing(settings: readonly MemberSetting[], isOn: boolea
 
 export function parseMemberSetting(text: string): Result<MemberSetting, string> {
   const [, path = '', value = ''] = /^([\w.-]+)=(.*)$/s.exec(text) ?? [];
+
+  // The path begins with a member's name, unless it begins with a name from the configuration.
   const [first = ''] = path.split('.');
-  const isForAll = isSectionName(first) || Object.hasOwn(top, first);
+  const isForAll = isSectionName(first) || Object.hasOwn(topLevelOptions, first);
   const key = isForAll ? path : path.slice(first.length + 1);
 
   if (first === '' || key === '') {
@@ -55,8 +57,12 @@ function settingValue(text: string): SettingValue {
     const words = text
       .slice(1, -1)
       .split(',')
-      .map((word) => word.trim().replace(/^"(.*)"$/s, '$1'));
+      .map((word) => unquoted(word.trim()));
     return words.filter((word) => word !== '');
   }
+  return unquoted(text);
+}
+
+function unquoted(text: string): string {
   return text.replace(/^"(.*)"$/s, '$1');
 }

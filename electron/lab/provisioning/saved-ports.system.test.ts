@@ -24,7 +24,7 @@ test("other labs leave a stopped lab's ports alone, and its handlers follow an i
     host: 'browser',
     scenarios: [],
     home: null,
-    claim: null,
+    lockFolder: null,
   });
   onTestFinished(() => lab.stop().then(() => rmSync(home, { recursive: true })));
   expect(await lab.start()).toEqual({ ok: true });

@@ -42,7 +42,7 @@ test.for([2_000, 10_000])(
       host: 'browser',
       scenarios: [],
       home: null,
-      claim: null,
+      lockFolder: null,
     });
     onTestFinished(() => lab.stop().then(() => rmSync(dir, { recursive: true })));
     expect([await lab.start(), await lab.config.setOwners({ delayPerMemberMs })]).toEqual([{ ok: true }, { ok: true }]);

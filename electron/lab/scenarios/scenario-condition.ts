@@ -16,7 +16,7 @@ export interface World {
    * When the scenario's latest `incident` action began, in wall-clock milliseconds. Before the first such action, this
    * is the time when the scenario began.
    */
-  readonly mark: number;
+  readonly alertsSince: number;
   /** How long the computer has slept since then. */
   readonly sleptMs?: number;
   readonly topic: string;
@@ -57,7 +57,10 @@ export function unmet(condition: Condition, world: World): string | null {
     case 'calm':
       return whyNotCalm(world);
     case 'quiet': {
-      const last = Math.max(world.mark, ...state.alerts.flatMap(({ deliveries }) => deliveries.map(({ at }) => at)));
+      const last = Math.max(
+        world.alertsSince,
+        ...state.alerts.flatMap(({ deliveries }) => deliveries.map(({ at }) => at)),
+      );
       return world.now - last >= condition.for ? null : `the last delivery was ${preciseText(world.now - last)} ago`;
     }
   }
@@ -76,9 +79,12 @@ function whyNotOwned(wanted: number | undefined, { state, names, topic }: World)
 
 type AlertCondition = Extract<Condition, { event: string }>;
 
-/** Adds what keeps the alert from being raised. An alert's ID usually begins with its task's name. */
+/** Adds what keeps the alert from being raised, such as paused data. An alert's ID usually begins with its task's name. */
 function withStoppage(reason: string | null, { event }: AlertCondition, state: HostState): string | null {
-  const stoppage = reason === null ? null : stoppageOf(state, event.split(':').slice(0, 1));
+  if (reason === null) return null;
+
+  const [task = ''] = event.split(':');
+  const stoppage = stoppageOf(state, [task]);
   return stoppage === null ? reason : `${reason}, and ${stoppageText(stoppage)}`;
 }
 
@@ -92,6 +98,7 @@ function alertUnmet(condition: AlertCondition, world: World): string | null {
   const { twins, fate } = account;
   if (condition.is === 'held') return fate === 'held' ? null : 'nothing has held the alert back';
 
+  // The obstacle says in words why the alert has not arrived.
   const obstacle = obstacleOf(world.state, account);
   const expectsNoDelivery = condition.is === 'delivered' && condition.by.length === 0;
   if (fate === 'held' && !expectsNoDelivery) return obstacle;
@@ -212,12 +219,12 @@ export function whyNotSplitOff(name: string, state: HostState): string | null {
 /** The account of the newest such alert since the last incident. One that no receiver needed is the last choice. */
 export function newestAccount(
   { event, level }: AlertCondition,
-  { state, mark }: Pick<World, 'state' | 'mark'>,
+  { state, alertsSince }: Pick<World, 'state' | 'alertsSince'>,
 ): AlertAccount | undefined {
   const isMeant = (alert: AlertRecord): boolean =>
     alert.event === event &&
     alert.level === level &&
-    [...alert.steps, ...alert.deliveries].every(({ at }) => at >= mark);
+    [...alert.steps, ...alert.deliveries].every(({ at }) => at >= alertsSince);
 
   const needed = eventAccounts(state).find(({ alert }) => isMeant(alert) && !isCorrection(alert));
   const other = state.alerts.find(isMeant);

@@ -71,12 +71,11 @@ export class ScenarioLibrary {
     const texts = [...readOwnScenarios(this.labDir)];
     this.opened = new Map(texts.map(([name, text]) => [name, text.ok ? readScenario(name, text.value) : text]));
 
-    const opened = [...this.opened].map(([name, read]) => ownSummary(name, read));
-    const bundled = this.bundled.filter(({ name }) => !this.opened.has(name)).map(summary);
-    const value = [...opened, ...bundled].map((one) => ({
-      ...one,
-      last: scenarios.find(({ name }) => name === one.name)?.last ?? null,
-    }));
+    const ownSummaries = [...this.opened].map(([name, read]) => ownSummary(name, read));
+    const bundledSummaries = this.bundled.filter(({ name }) => !this.opened.has(name)).map(summary);
+
+    const lastResultOf = (name: string) => scenarios.find((listed) => listed.name === name)?.last ?? null;
+    const value = [...ownSummaries, ...bundledSummaries].map((one) => ({ ...one, last: lastResultOf(one.name) }));
     this.lab.store.change({ part: 'scenarios', value });
   }
 }

@@ -156,7 +156,7 @@ describe('scenario machine', () => {
   test('a step that waits for an alert names the silence that holds it', () => {
     const steps = [aStep('inhibited', 'kapacitor-1', 5, { hold: { by: 'silence', reason: 'disk swap' } })];
     const state = hostState({ alerts: [alert({ outcome: 'unsent', steps })] });
-    const world = { state, now: 9, mark: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', state) };
+    const world = { state, now: 9, alertsSince: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', state) };
     const about = { event: 'e', level: 'CRITICAL' } as const;
     expect([
       unmet({ is: 'delivered', by: ['{first}'], ...about }, world),
@@ -307,13 +307,13 @@ describe('scenario machine', () => {
     ];
     const deliveries = [{ member: 'kapacitor-2', at: 9_000, path: '' }];
     const state = hostState({ alerts: [alert({ level: 'OK', outcome: 'once', steps, deliveries })] });
-    const at = (now) => unmet({ is: 'calm' }, { state, now, mark: 0, topic: 'cpu-alerts', names: {} });
+    const at = (now) => unmet({ is: 'calm' }, { state, now, alertsSince: 0, topic: 'cpu-alerts', names: {} });
     expect([at(10_000), at(12_100)]).toEqual(['kapacitor-3 has not published e yet', null]);
   });
 
   test('an unmet condition describes the actual state', () => {
     const seen = (is: Parameters<typeof unmet>[0], state: HostState) =>
-      unmet(is, { state, now: 10_000, mark: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', state) });
+      unmet(is, { state, now: 10_000, alertsSince: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', state) });
     expect(seen({ is: 'members-agree' }, calm)).toBeNull();
     expect(seen({ is: 'members-agree' }, crashed)).toBe('kapacitor-2 is crashed');
     expect(seen({ is: 'seen', member: '{first}', as: 'dead' }, calm)).toBe('kapacitor-1 says kapacitor-2 is alive');
@@ -490,7 +490,7 @@ test('an alert is settled once every running owner has handled it or knows that 
   const seen = (of: HostState) =>
     unmet(
       { is: 'settled', event: 'e', level: 'CRITICAL' },
-      { state: of, now: 9, mark: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', of) },
+      { state: of, now: 9, alertsSince: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', of) },
     );
   const handled = aStep('handled', 'kapacitor-2', 5);
   expect(seen(state(handled))).toBe('kapacitor-3 has not heard that the alert was handled');
@@ -508,7 +508,7 @@ describe('an alert that members raised at different times', () => {
     });
   const deliveredBy = (by: string[], ...alerts: AlertRecord[]): string | null => {
     const state = hostState({ alerts });
-    const world = { state, now: 10_000, mark: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', state) };
+    const world = { state, now: 10_000, alertsSince: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', state) };
     return unmet({ is: 'delivered', event: 'e', level: 'CRITICAL', by }, world);
   };
 
@@ -547,7 +547,13 @@ test('a step that waits for an alert names paused data or the disabled task as t
   const why = (extra: Partial<HostState>) =>
     unmet(
       { is: 'published', event: 'disk:db-1', level: 'CRITICAL' },
-      { state: hostState(extra), now: 0, mark: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', hostState()) },
+      {
+        state: hostState(extra),
+        now: 0,
+        alertsSince: 0,
+        topic: 'cpu-alerts',
+        names: namesOf('cpu-alerts', hostState()),
+      },
     );
   const data = { ...hostState().data, writing: [{ from: 0, until: 5 }] };
   const tasks = [{ id: 'disk', isRunning: false, disabledOn: ['kapacitor-1'], error: '' }];

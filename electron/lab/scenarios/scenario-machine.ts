@@ -26,16 +26,16 @@ export interface ScenarioMachine {
    */
   readonly items: readonly Item[];
   /** How many of the `items` restore the lab. */
-  readonly restoring: number;
+  readonly restoringCount: number;
   /** The index of the current item. */
   readonly item: number;
   readonly phase: 'acting' | 'waiting' | 'fulfilled' | 'failed';
   /** When the current action, wait or expectation (`items[item]`) began. */
   readonly since: number;
   /** When the scenario has last changed the data or the tasks. Conditions ignore the alerts from before. */
-  readonly mark: number;
+  readonly alertsSince: number;
   readonly pausedAt: number | null;
-  /** How long the computer has slept since `mark`. */
+  /** How long the computer has slept since `alertsSince`. */
   readonly sleptMs: number;
   readonly changes: Changes;
   /** What the step's `explain` has read from the history. */
@@ -89,12 +89,15 @@ const ownersLimitMs = 30_000;
 export function refusal(scenario: Scenario, state: HostState): string | null {
   const { members, redundancy } = scenario.needs;
   if (state.lab.status !== 'running') return 'the lab is not running';
-  if ((state.stir?.phase ?? 'over') !== 'over') return 'a chaos test is running; stop that first';
+
+  const isChaosTestRunning = (state.stir?.phase ?? 'over') !== 'over';
+  if (isChaosTestRunning) return 'a chaos test is running; stop that first';
 
   const count = state.members.length;
   if (count < members) return `this scenario needs ${members} members, and the lab has ${count}; add some first`;
 
-  const owners = state.lab.plan.redundancy === 0 ? count : state.lab.plan.redundancy;
+  const doAllOwn = state.lab.plan.redundancy === 0;
+  const owners = doAllOwn ? count : state.lab.plan.redundancy;
   if (owners < redundancy) return `this scenario needs redundancy ${redundancy}, and the lab has ${owners}`;
   if (state.data.hosts.length === 0) return 'this scenario needs the sample data of the generator';
   return null;
@@ -105,11 +108,11 @@ export function beginScenario(scenario: Scenario, moment: Moment): Played {
     scenario,
     step: 0,
     items: [],
-    restoring: 0,
+    restoringCount: 0,
     item: 0,
     phase: 'acting',
     since: moment.now,
-    mark: moment.now,
+    alertsSince: moment.now,
     pausedAt: null,
     sleptMs: 0,
     changes: { tasks: {}, silences: [], series: [] },
@@ -130,8 +133,10 @@ export function beginScenario(scenario: Scenario, moment: Moment): Played {
 /** Feeds one input to the machine. */
 export function playScenario(before: ScenarioMachine, input: ScenarioInput, moment: Moment): Played {
   // Right after the lab starts, the topic's owners are not known yet, so check again on each input.
-  const names = before.names.first === undefined ? namesOf(before.scenario.topic, moment.state) : before.names;
-  const machine = names === before.names ? before : withWords({ ...before, names }, moment);
+  const areOwnersKnown = before.names.first !== undefined;
+  const machine = areOwnersKnown
+    ? before
+    : withWords({ ...before, names: namesOf(before.scenario.topic, moment.state) }, moment);
 
   switch (input.kind) {
     case 'look':
@@ -257,7 +262,7 @@ function beginStep(machine: ScenarioMachine, restoring: readonly Item[], moment:
     wasTouched: false,
     explanation: null,
     items,
-    restoring: restoring.length,
+    restoringCount: restoring.length,
     expected,
   };
   return startItem(withWords(begun, moment), 0, moment);
@@ -265,13 +270,13 @@ function beginStep(machine: ScenarioMachine, restoring: readonly Item[], moment:
 
 /** Replaces the placeholders in the title and text of this step and all later ones. */
 function withWords(machine: ScenarioMachine, { state }: Moment): ScenarioMachine {
-  const { scenario, step, end, items, restoring, mark } = machine;
+  const { scenario, step, end, items, restoringCount, alertsSince } = machine;
   const delayMs = state.lab.plan.delayPerMemberMs;
 
   // Once the step is complete, its text can say how its alerts were delivered.
-  const completed = end === null ? [] : items.slice(restoring);
+  const completed = end === null ? [] : items.slice(restoringCount);
   const awaited = completed.flatMap((item) => ('wait' in item && 'event' in item.wait ? item.wait : []));
-  const accounts = awaited.flatMap((alert) => newestAccount(alert, { state, mark }) ?? []);
+  const accounts = awaited.flatMap((alert) => newestAccount(alert, { state, alertsSince }) ?? []);
 
   // The presenter may have changed the delay since the names were read.
   const names = { ...machine.names, delay: preciseText(delayMs), takeover: takeoverText(accounts, delayMs) };
@@ -304,21 +309,21 @@ function startItem(machine: ScenarioMachine, index: number, moment: Moment): Pla
 function withWaitForOwners(machine: ScenarioMachine, index: number): ScenarioMachine {
   const says = `the owners of ${machine.scenario.topic} to be known`;
   const items = machine.items.toSpliced(index, 0, { wait: { is: 'owners' }, limit: ownersLimitMs, says });
-  const isRestoring = index < machine.restoring;
-  return { ...machine, items, restoring: isRestoring ? machine.restoring + 1 : machine.restoring };
+  const isRestoring = index < machine.restoringCount;
+  return { ...machine, items, restoringCount: isRestoring ? machine.restoringCount + 1 : machine.restoringCount };
 }
 
 function startAction(machine: ScenarioMachine, action: LabAction, { now }: Moment): Played {
   const acting: ScenarioMachine = { ...machine, phase: 'acting', changes: changesAfter(machine.changes, action) };
 
   // Later conditions ignore the alerts from before the lesson changed the data or the tasks.
-  const isRestoring = machine.item < machine.restoring;
+  const isRestoring = machine.item < machine.restoringCount;
   const undoesIncident = isRestoring && 'incident' in action && action.incident.kind === 'none';
   const raisesAlerts = ['incident', 'series', 'define', 'no-data'].some((kind) => kind in action);
-  const movesMark = raisesAlerts && !undoesIncident;
+  const forgetsEarlierAlerts = raisesAlerts && !undoesIncident;
 
   return {
-    machine: movesMark ? { ...acting, mark: now, sleptMs: 0 } : acting,
+    machine: forgetsEarlierAlerts ? { ...acting, alertsSince: now, sleptMs: 0 } : acting,
     action: withNames(action, machine.names),
   };
 }
@@ -345,12 +350,12 @@ function namesAnOwner(item: Item): boolean {
 }
 
 function checkCondition(machine: ScenarioMachine, moment: Moment): Played {
-  const { scenario, names, mark, sleptMs } = machine;
+  const { scenario, names, alertsSince, sleptMs } = machine;
   const item = machine.items[machine.item];
   if (item === undefined || !('wait' in item || 'expect' in item)) return withoutAction(machine);
 
   const condition = 'wait' in item ? item.wait : item.expect;
-  const reason = unmet(condition, { ...moment, mark, sleptMs, names, topic: scenario.topic });
+  const reason = unmet(condition, { ...moment, alertsSince, sleptMs, names, topic: scenario.topic });
   if (reason === null) return startItem(machine, machine.item + 1, moment);
 
   const says = fillNames(item.says, names);
@@ -365,9 +370,12 @@ function fail(machine: ScenarioMachine, error: string): Played {
 
 /** Pauses or resumes the scenario. Time spent paused doesn't count towards the current wait. */
 function pause(machine: ScenarioMachine, paused: boolean, { now }: Moment): Played {
-  if (paused === (machine.pausedAt !== null)) return withoutAction(machine);
-  if (paused) return withoutAction({ ...machine, pausedAt: now });
-  return withoutAction({ ...machine, pausedAt: null, since: machine.since + (now - (machine.pausedAt ?? now)) });
+  const { pausedAt, since } = machine;
+  if (paused && pausedAt === null) return withoutAction({ ...machine, pausedAt: now });
+  if (paused || pausedAt === null) return withoutAction(machine);
+
+  const pausedMs = now - pausedAt;
+  return withoutAction({ ...machine, pausedAt: null, since: since + pausedMs });
 }
 
 /**

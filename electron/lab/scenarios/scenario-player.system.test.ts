@@ -23,7 +23,7 @@ test(
       host: 'browser',
       scenarios: [],
       home: null,
-      claim: null,
+      lockFolder: null,
     };
     const { value: lab } = await Lab.open({ ...setup, options: { name: 'class', dir, members: 1 } });
     onTestFinished(() => lab.stop().then(() => rmSync(dir, { recursive: true })));

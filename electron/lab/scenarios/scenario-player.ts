@@ -1,6 +1,8 @@
 /**
  * Plays a scenario on a lab. Feeds events to the state machine, runs the resulting actions, and publishes progress in
  * the lab's state.
+ *
+ * A scenario ends the user's silences, which would hold its alerts back. They are made again when it is left.
  */
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { Lab } from '../lab.ts';
@@ -32,8 +34,8 @@ interface Playing {
   readonly timer: NodeJS.Timeout;
   readonly startedAt: number;
   tickedAt: number;
-  /** An audience should see only the scenario's alerts. This says when the inbox is emptied for it next. */
-  emptiesInbox: 'at the start' | 'after the set-up' | 'never';
+  /** True until a step is done, if there is an audience. See `emptyInboxAfterSetUp`. */
+  mayEmptyInboxAgain: boolean;
 }
 
 export class ScenarioPlayer {
@@ -65,9 +67,12 @@ export class ScenarioPlayer {
     const refused = refusal(scenario, this.lab.store.state);
     if (refused !== null) return failure('wrong-state', refused);
 
+    // A finished scenario that was never left still owes the user's silences. The new one takes on that debt.
     const actions = new ScenarioActions(this.lab);
-    if (this.playing !== null) actions.alerts.takeOverSilences(this.playing.actions.alerts);
+    const finished = this.playing;
+    if (finished !== null) actions.alerts.takeOverSilences(finished.actions.alerts);
     this.end();
+
     const played = beginScenario(scenario, this.moment());
 
     this.playing = {
@@ -76,9 +81,11 @@ export class ScenarioPlayer {
       timer: setInterval(() => this.tick(), tickMs),
       startedAt: Date.now(),
       tickedAt: Date.now(),
-      emptiesInbox: hasAudience ? 'at the start' : 'never',
+      mayEmptyInboxAgain: hasAudience,
     };
 
+    // An audience should see only the scenario's alerts.
+    if (hasAudience) this.emptyInbox();
     this.advance(this.playing, played);
     return ok(undefined);
   }
@@ -180,28 +187,24 @@ export class ScenarioPlayer {
 
   private advance(playing: Playing, { machine, action }: Played): void {
     playing.machine = machine;
-    this.emptyInboxIfDue(playing);
+    this.emptyInboxAfterSetUp(playing);
     this.show();
     if (action !== null) void this.perform(playing, action);
   }
 
-  private emptyInboxIfDue(playing: Playing): void {
+  /** The first step heals the lab, which sends recoveries. They are removed, unless that step raises alerts too. */
+  private emptyInboxAfterSetUp(playing: Playing): void {
     const { phase, step, items } = playing.machine;
-    const empty = (): void => {
-      if (this.lab.store.state.lab.deliveries > 0) this.lab.running?.setInbox({ isEmpty: true });
-    };
+    if (!playing.mayEmptyInboxAgain || phase !== 'fulfilled') return;
+    playing.mayEmptyInboxAgain = false;
 
-    if (playing.emptiesInbox === 'at the start') {
-      playing.emptiesInbox = 'after the set-up';
-      empty();
-    }
+    const isFirstStepDone = step === 0;
+    const raisesAlerts = items.some((item) => 'incident' in item);
+    if (isFirstStepDone && !raisesAlerts) this.emptyInbox();
+  }
 
-    if (playing.emptiesInbox === 'after the set-up' && phase === 'fulfilled') {
-      playing.emptiesInbox = 'never';
-      // The first step heals the lab, which sends recoveries. They must stay if that step raises alerts too.
-      const hasOnlyHealed = step === 0 && !items.some((item) => 'incident' in item);
-      if (hasOnlyHealed) empty();
-    }
+  private emptyInbox(): void {
+    if (this.lab.store.state.lab.deliveries > 0) this.lab.running?.setInbox({ isEmpty: true });
   }
 
   private async perform(playing: Playing, action: NonNullable<Played['action']>): Promise<void> {
@@ -230,11 +233,13 @@ export class ScenarioPlayer {
     });
   }
 
+  /** Publishes the progress, or null after the scenario's end, unless the lab's state says so already. */
   private show(): void {
     const value = this.playing === null ? null : scenarioRun(this.playing.machine, this.lab.store.state);
     const text = JSON.stringify(value);
-    const isStillIdle = value === null && this.lab.store.state.scenario === null;
-    if (text === this.shown || isStillIdle) return;
+    const isUnchanged = text === this.shown;
+    const hasNothingToClear = value === null && this.lab.store.state.scenario === null;
+    if (isUnchanged || hasNothingToClear) return;
 
     this.shown = text;
     this.lab.store.change({ part: 'scenario', value });

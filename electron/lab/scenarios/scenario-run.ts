@@ -28,7 +28,7 @@ export function scenarioRun(machine: ScenarioMachine, state: HostState): Scenari
     topic: scenario.topic,
     isAboutHosts: items.some((action) => 'incident' in action && isSilent(action.incident.kind)),
     explanation: machine.explanation,
-    isRestoring: machine.item < machine.restoring,
+    isRestoring: machine.item < machine.restoringCount,
     isDisturbed: phase !== 'acting' && expected !== null && isTouched(expected, sceneOf(state, machine.changes)),
     error: machine.error,
     finished: isFinished(machine),

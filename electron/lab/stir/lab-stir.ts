@@ -41,7 +41,10 @@ export class LabStir {
         if (refusal !== null) return failure('wrong-state', refusal);
 
         const stop = new AbortController();
-        const unwatch = this.lab.store.watch(() => (this.lab.isUp ? undefined : stop.abort()));
+        const unwatch = this.lab.store.watch(() => {
+          if (!this.lab.isUp) stop.abort();
+        });
+
         const over = new ChaosRun(this.lab, context, seed, stop.signal).run().finally(() => {
           unwatch();
           this.current = null;
@@ -93,7 +96,7 @@ class ChaosRun {
   }
 
   async run(): Promise<StirRun> {
-    this.show({});
+    this.publish();
 
     const haveAgreed = await this.untilAgreed();
     const defined = haveAgreed ? await this.workload.define() : err('the members do not agree on who is alive');
@@ -101,11 +104,14 @@ class ChaosRun {
     const cleanedUp = this.lab.isUp ? await this.putBack() : ok(undefined);
 
     const errors = [judged, cleanedUp].flatMap((result) => (result.ok ? [] : result.error));
-    return this.show({ phase: 'over', verdict: judged.ok ? judged.value : null, error: errors.join('; ') || null });
+    this.update({ phase: 'over', verdict: judged.ok ? judged.value : null, error: errors.join('; ') || null });
+    return this.shown;
   }
 
   private async stirAndJudge(): Promise<Result<StirVerdict, string>> {
-    const { seed, startedAt } = this.show({ startedAt: Date.now() });
+    this.update({ startedAt: Date.now() });
+
+    const { seed, startedAt } = this.shown;
     const levels = drawLevels(seed);
     const timer = setInterval(() => this.workload.write(levels, startedAt, Date.now()), pointEveryMs);
 
@@ -147,7 +153,7 @@ class ChaosRun {
       if (!waited.ok) return waited;
       const done = await this.apply(change);
       if (!done.ok) return err(done.error.message);
-      this.show({ steps: [...this.shown.steps, { afterMs, text: changeSentence(change) }] });
+      this.update({ steps: [...this.shown.steps, { afterMs, text: changeSentence(change) }] });
     }
 
     const waited = await this.wait(startedAt + stirMs - Date.now());
@@ -177,7 +183,7 @@ class ChaosRun {
   }
 
   private async settle(judge: () => StirVerdict): Promise<Result<StirVerdict, string>> {
-    this.show({ phase: 'settling' });
+    this.update({ phase: 'settling' });
     const limit = Date.now() + settleLimitMs;
     let goodChecks = 0;
 
@@ -201,7 +207,9 @@ class ChaosRun {
   }
 
   private async heal(): Promise<Result<void, string>> {
-    const healed = this.lab.store.state.faults.length === 0 ? ok(0) : await this.lab.faults.heal();
+    if (this.lab.store.state.faults.length === 0) return ok(undefined);
+
+    const healed = await this.lab.faults.heal();
     return healed.ok ? ok(undefined) : err(healed.error.message);
   }
 
@@ -213,10 +221,13 @@ class ChaosRun {
     return delay(Math.max(0, ms), ok(undefined), { signal: this.stopped }).catch(() => err('it was stopped'));
   }
 
-  private show(part: Partial<StirRun>): StirRun {
+  private update(part: Partial<StirRun>): void {
     this.shown = { ...this.shown, ...part };
+    this.publish();
+  }
+
+  private publish(): void {
     this.lab.store.change({ part: 'stir', value: this.shown });
-    return this.shown;
   }
 }
 

@@ -15,23 +15,32 @@ export function isLabName(name: string): boolean {
   return /^\w[\w.-]*$/.test(name);
 }
 
-export async function defaultFolder(home: string, members: number | undefined): Promise<LabFolder> {
+const usualMemberCount = 3;
+
+/** Without a `memberCount`, the last lab is taken whatever its size. */
+export async function defaultFolder(home: string, memberCount: number | undefined): Promise<LabFolder> {
   const last = await lastLab(home);
-  if (last !== null && (members === undefined || (await fits(last, members))))
+  if (last !== null && (memberCount === undefined || (await fits(last, memberCount))))
     return { dir: last, name: basename(last) };
-  return freshFolder(home, members ?? 3);
+  return firstFittingFolder(home, memberCount ?? usualMemberCount);
 }
 
 /**
- * Returns the current folder (`present`) if its lab can have this many members, otherwise a new folder. A lab keeps its
+ * Returns the current folder if its lab can have this many members, otherwise a new folder. A lab keeps its
  * size once it has been started, so requesting a different size creates a new lab.
  */
-export async function folderFor(home: string, members: number, present: string): Promise<LabFolder> {
-  return (await fits(present, members)) ? { dir: present, name: basename(present) } : freshFolder(home, members);
+export async function folderFor(home: string, memberCount: number, currentDir: string): Promise<LabFolder> {
+  return (await fits(currentDir, memberCount))
+    ? { dir: currentDir, name: basename(currentDir) }
+    : firstFittingFolder(home, memberCount);
 }
 
 /** Chooses a folder for a new lab. Avoids existing names, and names reserved for other new labs (`taken`). */
-export function newFolder(home: string, taken: readonly string[], wanted = labName(3, new Date().getDay())): LabFolder {
+export function newFolder(
+  home: string,
+  taken: readonly string[],
+  wanted = labName(usualMemberCount, new Date().getDay()),
+): LabFolder {
   for (let count = 1; ; count++) {
     const name = count === 1 ? wanted : `${wanted}-${count}`;
     const dir = join(home, name);
@@ -39,16 +48,18 @@ export function newFolder(home: string, taken: readonly string[], wanted = labNa
   }
 }
 
-async function freshFolder(home: string, members: number): Promise<LabFolder> {
-  const shape = labName(members, new Date().getDay());
+/** The first folder with a generated name that is unused, or whose lab has this size. */
+async function firstFittingFolder(home: string, memberCount: number): Promise<LabFolder> {
+  const baseName = labName(memberCount, new Date().getDay());
   for (let count = 1; ; count++) {
-    const name = count === 1 ? shape : `${shape}-${count}`;
+    const name = count === 1 ? baseName : `${baseName}-${count}`;
     const dir = join(home, name);
-    if (!existsSync(dir) || (await fits(dir, members))) return { dir, name };
+    if (!existsSync(dir) || (await fits(dir, memberCount))) return { dir, name };
   }
 }
 
-async function fits(dir: string, members: number): Promise<boolean> {
+/** Whether the folder has no lab yet, or one of this size. */
+async function fits(dir: string, memberCount: number): Promise<boolean> {
   const saved = await readPlan(dir);
-  return saved.ok && (saved.value === null || saved.value.members.length === members);
+  return saved.ok && (saved.value === null || saved.value.members.length === memberCount);
 }

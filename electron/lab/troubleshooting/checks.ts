@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { stat, statfs } from 'node:fs/promises';
 import { connect } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import { listEntriesBelow } from '../../system/entries-below.ts';
 import type { Lab } from '../lab.ts';
@@ -12,6 +12,8 @@ import { labFiles } from '../storage/lab-files.ts';
 type Check = TroubleFacts['checks'][number];
 
 const answerMs = 1_000;
+/** The process that adopts those whose parent has exited. */
+const initPid = '1';
 
 export async function checkLab(lab: Lab): Promise<Check[]> {
   const checks = await Promise.all([checkPorts(lab), checkLeftovers(lab), checkDisk(lab), checkFolder(lab)]);
@@ -70,7 +72,8 @@ async function checkLeftovers({ programs }: Lab): Promise<Check[]> {
 
   const pids = list.split('\n').flatMap((line) => {
     const [, pid, parent, command = ''] = /^\s*(\d+)\s+(\d+)\s+(.*)/.exec(line) ?? [];
-    return parent === '1' && isLabMember(command, programs.kapacitord) ? [pid] : [];
+    const isOrphan = parent === initPid;
+    return isOrphan && isLabMember(command, programs.kapacitord) ? [pid] : [];
   });
 
   const text = pids.length === 0 ? 'none from earlier labs' : `still running: pid ${pids.join(', ')}`;
@@ -82,7 +85,9 @@ export function isLabMember(command: string, kapacitord: string): boolean {
   const [, config] = / -config (.+)/.exec(command) ?? [];
   if (config === undefined || !command.includes(kapacitord)) return false;
 
-  return existsSync(labFiles.plan(join(config, '../..')));
+  const memberDir = dirname(config);
+  const labDir = dirname(memberDir);
+  return existsSync(labFiles.plan(labDir));
 }
 
 const littleSpace = 1 << 30;
@@ -110,7 +115,10 @@ async function folderSize(dir: string): Promise<number> {
 
 async function checkFolder({ plan }: Lab): Promise<Check[]> {
   if (process.platform === 'win32') return [];
-  const isPrivate = ((await stat(plan.dir)).mode & 0o077) === 0;
+
+  const { mode } = await stat(plan.dir);
+  const groupAndOthers = 0o077;
+  const isPrivate = (mode & groupAndOthers) === 0;
   const text = isPrivate ? 'only you can read it' : `other users can read it; run chmod 700 ${plan.dir}`;
   return [{ name: 'Lab folder', isFine: isPrivate, text }];
 }

@@ -9,7 +9,7 @@ import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
-import { useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useIsLab } from '../../shared/app/lab-context.tsx';
 import { lineOf, recordedChanges, recordedSpells, type RecordedChange } from '../../shared/rule-view/chart-parts.ts';
 import { TimeChart } from '../../shared/chart/time-chart.tsx';
 import { ViewHeadline, SourceLine, troubleHeadline, TroubleRemedy } from '../../shared/rule-view/view-parts.tsx';
@@ -49,7 +49,7 @@ type Rule = Pick<ListedTask, (typeof ruleFields)[number]>;
 /** The task that has raised an alert. An original names only the topic, or the rule. */
 export function useRuleOf({ task, topic, member }: AlertMomentProps['alert']): Rule | undefined {
   const answering = useAnswering();
-  const areOriginals = useLacks('alerts');
+  const areOriginals = useHasOriginalApi();
   const asked = answering.find((name) => name === member) ?? answering[0] ?? null;
   const id = task || taskOfTopic(topic);
 
@@ -68,7 +68,7 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
   const [minutes, setMinutes] = useState<number>(30);
   const [openedAt] = useState(wallNow);
   const rule = useRuleOf(alert);
-  const areOriginals = useLacks('alerts');
+  const areOriginals = useHasOriginalApi();
   const isLab = useIsLab();
   const members = useAnswering();
 

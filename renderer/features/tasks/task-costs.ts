@@ -45,10 +45,10 @@ export function growthOf(readings: readonly SeriesReading[], node: string): numb
 }
 
 /** How many points a `window` node keeps in memory. Null for other nodes. */
-export function heldPoints(script: ScriptNode | undefined, pointsPerSecond: number | null): number | null {
-  if (script?.call.name !== 'window') return null;
+export function heldPoints(node: ScriptNode | undefined, pointsPerSecond: number | null): number | null {
+  if (node?.call.name !== 'window') return null;
 
-  const valueOf = (property: string) => script.properties.find(({ name }) => name === property)?.args[0];
+  const valueOf = (property: string) => node.properties.find(({ name }) => name === property)?.args[0];
   const period = valueOf('period');
   const count = valueOf('periodCount');
   if (count?.kind === 'int') return Number(count.value);

@@ -6,7 +6,7 @@ import { catalogs, useCatalogs, useUnreadCatalogs } from '../../shared/api/catal
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useLives } from '../../shared/api/use-source.ts';
-import { useCanChange, useIsLab, useLacks, useMemberNames } from '../../shared/app/lab-context.tsx';
+import { useCanChange, useHasOriginalApi, useIsLab, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { goTo, openScripts, session, templateKey, useSession } from '../../shared/app/session.ts';
 import { chooseFolder, useProject } from '../../shared/project/use-project.ts';
 import { discardNewTask, openNewRule, useIsNewRuleOpen, useNewTask } from '../../shared/rules/new-task.ts';
@@ -68,13 +68,13 @@ export default function TasksScreen(): ReactElement {
 
 /** The React keys of task pages. A new task keeps its key when it is saved, and so its focus and scroll position. */
 function usePageKey() {
-  const [lastCreated, setLastCreated] = useState({ task: '', number: 0 });
+  const [{ nextKey, savedTask, savedKey }, setKeys] = useState({ nextKey: 1, savedTask: '', savedKey: 0 });
 
   return {
-    ofNewTask: `new ${lastCreated.number + 1}`,
-    ofSaved: (task: string | null) => (task === lastCreated.task ? `new ${lastCreated.number}` : task),
+    ofNewTask: `new ${nextKey}`,
+    ofSaved: (task: string | null) => (task === savedTask ? `new ${savedKey}` : task),
     /** Gives the new task's key to the saved task that it has become. */
-    passOnTo: (task: string) => setLastCreated({ task, number: lastCreated.number + 1 }),
+    passOnTo: (task: string) => setKeys({ savedTask: task, savedKey: nextKey, nextKey: nextKey + 1 }),
   };
 }
 
@@ -83,8 +83,8 @@ function useMembersToRead({ isList }: { readonly isList: boolean }): readonly st
   const answering = useAnswering();
   const allMembers = useMemberNames();
 
-  // Only InfluxData's servers lack the API for alerts, and those don't stand in for each other.
-  const areOriginals = useLacks('alerts');
+  // InfluxData's servers don't stand in for each other.
+  const areOriginals = useHasOriginalApi();
   const canOthersStandIn = !areOriginals && answering.length > 0;
   return isList && canOthersStandIn ? answering : allMembers;
 }
@@ -161,24 +161,29 @@ function TaskList({ rows, templates, members }: TaskListProps): ReactElement {
   );
 }
 
+/** Hides an element unless a `ReadAge` inside it is overdue, which that marks with `data-stale`. */
+const hiddenUnlessOverdue = 'not-has-data-stale:hidden';
+
 /** Appears while a member doesn't respond, or a reading is overdue. */
 function ReadingNotice(): ReactElement {
   const answering = useAnswering();
   const allMembers = useMemberNames();
   const away = allMembers.filter((name) => !answering.includes(name));
-  // Infinite until something has been read. The CSS shows the age only once `ReadAge` marks it as stale.
+  const isAnyAway = away.length > 0;
+
   const readAt = useOldestReading(answering.length > 0 ? answering : allMembers);
+  const hasReading = readAt !== Infinity;
 
   return (
     <p
       className={classes(
         'shrink-0 border-b border-line-1 px-5 py-1.5 text-xs text-ink-2',
-        away.length === 0 && 'not-has-data-stale:hidden',
+        !isAnyAway && hiddenUnlessOverdue,
       )}
     >
-      {away.length > 0 && <Named text={`The figures of ${listed(away)} are unknown. `} />}
-      {readAt !== Infinity && (
-        <span className="not-has-data-stale:hidden">
+      {isAnyAway && <Named text={`The figures of ${listed(away)} are unknown. `} />}
+      {hasReading && (
+        <span className={hiddenUnlessOverdue}>
           This list was <ReadAge at={readAt} />.
         </span>
       )}

@@ -70,12 +70,14 @@ export interface MemberCounters {
 
 /** The running task's counters, on the member that the user has chosen. */
 export function useMemberCounters(task: TaskRow | undefined): MemberCounters {
-  // Null is the sum of all members. An empty name means that the user has not chosen yet, and the `usual` one counts.
-  const [chosen, setMember] = useState<string | null>('');
+  // Undefined until the user has chosen. As in `member`, null is the sum of all members.
+  const [chosen, setMember] = useState<string | null>();
   const answering = useAnswering();
   const holders = task?.holders ?? [];
-  const usual = holders.find((name) => answering.includes(name)) ?? holders[0] ?? null;
-  const member = chosen === null || holders.includes(chosen) ? chosen : usual;
+
+  const isChoiceValid = chosen === null || (chosen !== undefined && holders.includes(chosen));
+  const defaultMember = holders.find((name) => answering.includes(name)) ?? holders[0] ?? null;
+  const member = isChoiceValid ? chosen : defaultMember;
   const live = usePipeline(task?.id ?? '', member === null ? holders : [member], 2_000);
 
   const [detail] = [...(live?.details.values() ?? [])].flatMap(({ value }) => value ?? []);

@@ -5,7 +5,7 @@ import { isUntilOk } from '../../../member/handlers/until-ok.ts';
 import { DeliverySummary, isFailingLine } from '../../shared/alerts/delivery-summary.tsx';
 import { receiverWords } from '../../shared/alerts/receiver-words.ts';
 import { useDrafts } from '../../shared/app/drafts.ts';
-import { useCanChange, useLacks } from '../../shared/app/lab-context.tsx';
+import { useCanChange, useHasOriginalApi } from '../../shared/app/lab-context.tsx';
 import { openTask } from '../../shared/app/session.ts';
 import { handlerIcon } from '../../shared/icons/handler-icons.ts';
 import { Named } from '../../shared/tasks/rule-names.tsx';
@@ -38,7 +38,7 @@ interface HandlerRowProps {
 
 export function HandlerTableRow({ line, isChosen, isDeliveryKnown, onOpen, onDelete }: HandlerRowProps): ReactElement {
   const { handler, origin } = line;
-  const hasDelivery = !useLacks('alerts');
+  const hasDelivery = !useHasOriginalApi();
   const refusal = useRefusal('change');
   const canEdit = useCanChange() && refusal === undefined && origin === 'topic';
   const isEdited = useDrafts().has(draftName(handler.topic, handler.id));

@@ -2,7 +2,7 @@
 import { FileCode, Plus, Split } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
-import { useCanChange, useHost, useLacks } from '../../shared/app/lab-context.tsx';
+import { useCanChange, useHasOriginalApi, useHost } from '../../shared/app/lab-context.tsx';
 import { openNewHandler, openTask, openTopic } from '../../shared/app/session.ts';
 import { LinkRow, Section } from '../../shared/screen/inspector-parts.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
@@ -29,7 +29,7 @@ export function TopicPane({ block, handlers, events, closeButton }: TopicPanePro
   const canChange = useCanChange();
   const now = useNow(1000);
   const owners = useHost((host) => ownersInWords(topicScene(host, topic, now).owners));
-  const areOriginals = useLacks('alerts');
+  const areOriginals = useHasOriginalApi();
 
   return (
     <section aria-label={`Topic ${topic}`} className="flex min-h-0 flex-1 flex-col">

@@ -5,7 +5,7 @@ import { grouped } from '../../../member/base/grouped.ts';
 import { taskOfTopic } from '../../../member/base/script-topic.ts';
 import { firingLevels } from '../../shared/alerts/level-counts.tsx';
 import { useReadFirst } from '../../shared/alerts/use-firing.ts';
-import { useHost, useLacks } from '../../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useHost } from '../../shared/app/lab-context.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
 import { memberFacts } from '../../state/selectors/members.ts';
 import { memberOf, nameOf } from '../../state/selectors/names.ts';
@@ -40,7 +40,7 @@ const quietRow = 'col-2 px-3 py-2 text-xs leading-5 text-ink-2';
 
 export function TopicTable(props: TopicTableProps): ReactElement {
   const { blocks, chosen } = props;
-  const hasDelivery = !useLacks('alerts');
+  const hasDelivery = !useHasOriginalApi();
 
   return (
     <div
@@ -205,7 +205,7 @@ interface TopicHeadingProps {
 
 function TopicHeading({ block, isChosen, isFirst, onOpen }: TopicHeadingProps): ReactElement {
   const { topic, owners } = block;
-  const hasOwners = !useLacks('alerts') && owners.length > 0;
+  const hasOwners = !useHasOriginalApi() && owners.length > 0;
   const sources = sourcesText(block);
 
   return (

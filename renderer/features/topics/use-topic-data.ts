@@ -16,7 +16,7 @@ import { useCatalog, useCatalogs } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
 import { useAsked, useEachLive, type Live } from '../../shared/api/use-live.ts';
-import { useHost, useIsLab, useLacks } from '../../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
 import { useRuleNames } from '../../shared/tasks/rule-names.tsx';
 import { factsOf, hasHiddenScript } from '../../shared/tasks/task-facts.ts';
 import { isInlineTopic } from './who-gets-it.ts';
@@ -166,7 +166,7 @@ interface WantedTopics {
 
 function useTopicHandlers(member: string | null, { named, names, shown }: WantedTopics) {
   const isLab = useIsLab();
-  const areOurs = !useLacks('alerts');
+  const areOurs = !useHasOriginalApi();
 
   // Our members count each topic's handlers, so there is no need to ask for those of thousands that have none.
   const asked = useMemo(() => {

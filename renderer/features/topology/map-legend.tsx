@@ -11,8 +11,8 @@ import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';
 const shapes: readonly StatusShape[] = ['alive', 'suspect', 'dead', 'left', 'frozen', 'stopped'];
 
 interface MapLegendProps {
-  /** Whether the cluster is so large that one line stands for all healthy links. */
-  readonly isMany: boolean;
+  /** Whether the cluster is so large that one circle stands for all healthy links. */
+  readonly isCircle: boolean;
   readonly hasLinks: boolean;
 }
 
@@ -52,7 +52,7 @@ export function MapLegend(props: MapLegendProps): ReactElement {
  * Explains the map's symbols. Hidden from screen readers, because each member's accessible name already includes its
  * status.
  */
-function Entries({ isMany, hasLinks }: MapLegendProps): ReactElement {
+function Entries({ isCircle, hasLinks }: MapLegendProps): ReactElement {
   return (
     <div
       aria-hidden="true"
@@ -68,7 +68,7 @@ function Entries({ isMany, hasLinks }: MapLegendProps): ReactElement {
           {shape}
         </span>
       ))}
-      {hasLinks && (isMany ? <ManyLines /> : <LinkLines />)}
+      {hasLinks && (isCircle ? <ManyLines /> : <LinkLines />)}
     </div>
   );
 }

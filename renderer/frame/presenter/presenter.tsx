@@ -16,6 +16,12 @@ import { StoryStage } from './story-stage.tsx';
 
 /** Below this window height the list of steps is hidden to make room for the text. */
 const lowStageBelow = 620;
+/** From this height on, the slide has wide margins. */
+const tallStageFrom = 800;
+/** A slide is designed for this size, and is zoomed on a larger display. */
+const slideSize = { width: 1440, height: 900 };
+/** The usual text sizes of notes and menus, which are zoomed to the size of the slide's text. */
+const usualPx = { note: 12, menu: 13 };
 
 export function Presenter(): ReactElement {
   const box = useRef<HTMLDivElement>(null);
@@ -25,12 +31,11 @@ export function Presenter(): ReactElement {
   useWakeLock();
 
   // The text size depends on the display size, not on the settings. Small displays use smaller fonts.
-  const zoom = size === null ? 1 : Math.max(1, Math.min(size.width / 1440, size.height / 900));
+  const zoom = size === null ? 1 : Math.max(1, Math.min(size.width / slideSize.width, size.height / slideSize.height));
   const isSmall = size !== null && size.width < smallStageBelow;
 
-  // Notes (12 px) and menus (13 px) are zoomed to the size of the slide's text.
   const textPx = isSmall ? 18 : 22;
-  const isTall = size === null || size.height >= 800;
+  const isTall = size === null || size.height >= tallStageFrom;
   const isLow = size !== null && size.height < lowStageBelow;
 
   return (
@@ -47,10 +52,10 @@ export function Presenter(): ReactElement {
         ) : (
           <ScenarioStage run={run} isSmall={isSmall} isTall={isTall} isLow={isLow} />
         )}
-        <div className="absolute inset-x-0 top-0" style={{ zoom: textPx / 12 }}>
+        <div className="absolute inset-x-0 top-0" style={{ zoom: textPx / usualPx.note }}>
           <Notes edge="top" />
         </div>
-        <Overlays zoom={(zoom * textPx) / 13} />
+        <Overlays zoom={(zoom * textPx) / usualPx.menu} />
       </main>
     </div>
   );

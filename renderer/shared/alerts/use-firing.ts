@@ -9,7 +9,7 @@ import { ok } from '../../../member/base/result.ts';
 import type { z } from 'zod';
 import { useAnswering } from '../api/use-live.ts';
 import { SharedSource, useValues } from '../api/use-source.ts';
-import { useHost, useIsPast, useLacks, useMemberNames } from '../app/lab-context.tsx';
+import { useHasOriginalApi, useHost, useIsPast, useMemberNames } from '../app/lab-context.tsx';
 import { unreadOpenTopics, withWorstLevels, type UnreadTopic } from './firing.ts';
 import { withSeenLevels, type SeenFiring } from './seen-levels.ts';
 import { figure } from '../../state/selectors/words.ts';
@@ -111,7 +111,7 @@ export function openWords({ alerts, unreadOpen, isWhole }: ClusterFiring): strin
 export function useTopics(): readonly TopicOwners[] {
   const topics = useHost((host) => host.topics);
   const { alerts } = useFiring();
-  const open = useLacks('alerts') ? alerts : null;
+  const open = useHasOriginalApi() ? alerts : null;
   return useMemo(() => (open === null ? topics : withWorstLevels(topics, open)), [open, topics]);
 }
 

@@ -99,6 +99,12 @@ export function useLacks(what: 'members' | 'alerts'): boolean {
   return useHost((host) => host.connection?.lacks.includes(what) === true);
 }
 
+/** True if the members are InfluxData's Kapacitor, judging by their API: only that one lacks the routes for alerts. */
+export function useHasOriginalApi(): boolean {
+  return useLacks('alerts');
+}
+
+/** Like `useHasOriginalApi`, but also true if the app's surveys have found only originals. */
 export function useAreOriginals(): boolean {
   return useHost(areOriginals);
 }

@@ -7,7 +7,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { CheckField, TextField } from '../../ui/fields.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { useTabs } from '../app/cluster-tabs.ts';
-import { useHost, useLab, useLacks } from '../app/lab-context.tsx';
+import { useHasOriginalApi, useHost, useLab } from '../app/lab-context.tsx';
 import { useSession } from '../app/session.ts';
 import { changeBacktest, useBacktest, type InfluxChoice } from './backtest-run.ts';
 
@@ -76,7 +76,7 @@ export async function chooseInflux(link: WindowLink, before: InfluxChoice, next:
 /** Passes the choice on to the host of a connection to originals. Returns an object that changes with it. */
 export function useSharedInflux(): object {
   const { bridge } = useLab();
-  const areOriginals = useLacks('alerts');
+  const areOriginals = useHasOriginalApi();
   const { influx: address, user, password, skipVerify } = useInfluxChoice();
   const access = useMemo(() => ({ address, user, password, skipVerify }), [address, user, password, skipVerify]);
   useEffect(() => {

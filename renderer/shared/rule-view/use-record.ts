@@ -4,7 +4,7 @@ import { getHistory } from '../../../member/api/routes/alerts.ts';
 import { useFiring } from '../alerts/use-firing.ts';
 import type { ListedTask } from '../api/tasks.ts';
 import { useAnswering, useLive } from '../api/use-live.ts';
-import { useHost, useLacks } from '../app/lab-context.tsx';
+import { useHasOriginalApi, useHost } from '../app/lab-context.tsx';
 import { factsOf } from '../tasks/task-facts.ts';
 import { changesIn, type NamedChange, type RuleRecord } from './record.ts';
 
@@ -37,7 +37,7 @@ export function useRecord(task: RecordedTask | undefined, isDisabled: boolean): 
 /** The latest page of a task's history. An original keeps none. */
 export function useChanges(task: string | undefined): readonly NamedChange[] {
   const [member = null] = useAnswering();
-  const isAsked = !useLacks('alerts') && task !== undefined;
+  const isAsked = !useHasOriginalApi() && task !== undefined;
   const { value } = useLive(isAsked ? member : null, getHistory({ task: task ?? '', since: '6h' }), {
     everyMs: 5_000,
   });

@@ -19,13 +19,16 @@ export function unreachableLevel(rule: Rule): string | null {
   if (rule.kind === 'relative' && !hasDividingStep(rule)) return stepProblem(rule);
 
   const levels = (['warn', 'crit'] as const).filter((level) => amountOf(rule, level) !== null);
-  const reaches = (level: RuleLevel, value: number): boolean => isReached(rule, level, value);
+  const limits = levels.flatMap((level) => amountOf(rule, level) ?? []);
+
+  // A few values are tried in place of all that the rule can get. 0 and 100 are the ends of a percentage.
   const { isPossible, because } = possibleValues(rule);
-  const values = samplesAround([0, 100, ...levels.flatMap((level) => amountOf(rule, level) ?? [])]).filter(isPossible);
-  const unreached = levels.find((level) => !values.some((value) => reaches(level, value)));
+  const values = samplesAround([0, 100, ...limits]).filter(isPossible);
+
+  const unreached = levels.find((level) => !values.some((value) => isReached(rule, level, value)));
   if (unreached !== undefined) return `${levelNames[unreached]} can never be reached${because}.`;
 
-  const canOnlyWarn = values.some((value) => reaches('warn', value) && !reaches('crit', value));
+  const canOnlyWarn = values.some((value) => isReached(rule, 'warn', value) && !isReached(rule, 'crit', value));
   if (levels.length < 2 || canOnlyWarn) return null;
   return 'WARNING can never be reached, because every such value is already CRITICAL. Check the comparisons, or swap the numbers.';
 }
@@ -33,7 +36,8 @@ export function unreachableLevel(rule: Rule): string | null {
 /** The join rounds the earlier window's time to a whole step. */
 function stepProblem({ ago, every }: Rule): string {
   const cause = `It is tested every ${spaced(every)}, which doesn’t divide ${spaced(ago)}.`;
-  return 2 * secondsOf(ago) < secondsOf(every)
+  const roundsToZero = 2 * secondsOf(ago) < secondsOf(every);
+  return roundsToZero
     ? `Its levels can never be reached, because it compares each window with itself. ${cause}`
     : `It doesn’t compare with the value from ${spaced(ago)} earlier. ${cause}`;
 }

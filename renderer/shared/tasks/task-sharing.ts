@@ -6,7 +6,7 @@ import { ok } from '../../../member/base/result.ts';
 import { useCatalogs } from '../api/catalog.ts';
 import { useAnswering } from '../api/use-live.ts';
 import { SharedSource, useValues } from '../api/use-source.ts';
-import { presentHost, useLab, useLacks, useMemberNames } from '../app/lab-context.tsx';
+import { presentHost, useHasOriginalApi, useLab, useMemberNames } from '../app/lab-context.tsx';
 
 /** What counts for a member before 0.8.0. */
 const unshared: SharedTasksView = {
@@ -51,7 +51,7 @@ const keysIn = ({ tasks, templates }: SharedTasksView['shared']): readonly strin
 
 /** While it is unknown, definitions count as local. Writing a shared one to each member does no harm. */
 export function useTaskSharing(isNeeded = true): TaskSharing {
-  const [all, answering, areOriginals, { feed }] = [useMemberNames(), useAnswering(), useLacks('alerts'), useLab()];
+  const [all, answering, areOriginals, { feed }] = [useMemberNames(), useAnswering(), useHasOriginalApi(), useLab()];
   const lists = useValues(sharedLists, isNeeded && !areOriginals ? all : []);
   const isActive =
     answering.length > 0 &&

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { useHandlers, type TopicHandlers } from '../../../shared/api/topics.ts';
-import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useHost } from '../../../shared/app/lab-context.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { useHistory, useNameOf } from '../history/use-history.ts';
 import { isCurrent, type Change } from './level-spans.ts';
@@ -35,7 +35,7 @@ export function useAlertPast(alert: Firing, members: readonly string[]): AlertPa
   const [asked, setAsked] = useState({ member, topic, at: now });
   if ((asked.member !== member || asked.topic !== topic) && Math.abs(now - asked.at) >= nextTopicAfterMs)
     setAsked({ member, topic, at: now });
-  const areOriginals = useLacks('alerts');
+  const areOriginals = useHasOriginalApi();
   const read = useHandlers(areOriginals ? null : asked.member, [asked.topic], { everyMs: everyMs.handlers }).get(topic);
   const others = local === true ? [] : members.filter((other) => other !== member);
   const query = { topic, id };

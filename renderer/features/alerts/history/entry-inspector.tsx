@@ -5,7 +5,7 @@ import { actText, remarksOn } from '../../../../member/api/history-text.ts';
 import type { HistoryAct, HistoryChange, HistoryPage } from '../../../../member/api/history.ts';
 import { lengthText } from '../../../../member/base/duration.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
-import { useIsLab, useIsPast, useLacks } from '../../../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useIsLab, useIsPast } from '../../../shared/app/lab-context.tsx';
 import { openTask } from '../../../shared/app/session.ts';
 import { Section } from '../../../shared/screen/inspector-parts.tsx';
 import { recordedChange } from '../../../shared/rule-view/chart-parts.ts';
@@ -95,7 +95,7 @@ export function EntryInspector({ row, rows, addresses, onClose }: InspectorProps
 }
 
 function ChangeDetails({ entry, nameOf, now }: DetailsProps<HistoryChange>): ReactElement {
-  const areOriginals = useLacks('alerts');
+  const areOriginals = useHasOriginalApi();
   return (
     <>
       {!areOriginals && (

@@ -9,7 +9,7 @@ import { Segmented } from '../../../ui/segmented.tsx';
 import { outcomeLooks } from './entry-words.ts';
 import { wholeHistory, type HistoryFilter } from './history-filter.ts';
 import { setHistoryFilter } from './open-history.ts';
-import { useLacks } from '../../../shared/app/lab-context.tsx';
+import { useHasOriginalApi } from '../../../shared/app/lab-context.tsx';
 
 const times = [
   { value: '1h', name: 'Last hour' },
@@ -50,7 +50,7 @@ interface FiltersProps {
 
 export function HistoryFilters({ filter, hasHistory }: FiltersProps): ReactElement {
   const { text, topic, task, level, isSeen } = filter;
-  const areOriginals = useLacks('alerts');
+  const areOriginals = useHasOriginalApi();
   const set = (part: Partial<HistoryFilter>): void => setHistoryFilter({ ...filter, ...part });
   return (
     <>
@@ -97,7 +97,7 @@ export function HistoryFilters({ filter, hasHistory }: FiltersProps): ReactEleme
 
 function MemberFilters({ filter }: Pick<FiltersProps, 'filter'>): ReactElement {
   const { outcome, time } = filter;
-  const areOriginals = useLacks('alerts');
+  const areOriginals = useHasOriginalApi();
   const set = (part: Partial<HistoryFilter>): void => setHistoryFilter({ ...filter, ...part });
   return (
     <>

@@ -4,7 +4,7 @@ import { useRef, useState, type ReactElement, type ReactNode } from 'react';
 import { accountOf } from '../../../../electron/contract/alert-account.ts';
 import { actText, lastedText } from '../../../../member/api/history-text.ts';
 import type { HistoryPage } from '../../../../member/api/history.ts';
-import { useHost, useIsLab, useLacks } from '../../../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../../shared/app/session.ts';
 import { gridIn, HeldGrid, type Holding } from '../../../shared/screen/held-grid.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
@@ -124,7 +124,7 @@ function Cells({ row }: { readonly row: HistoryRow }): ReactElement {
 }
 
 function Happened({ row: { entry, trace } }: { readonly row: HistoryRow }): ReactElement {
-  const [isLab, areOriginals] = [useIsLab(), useLacks('alerts')];
+  const [isLab, areOriginals] = [useIsLab(), useHasOriginalApi()];
   const late = latenessOf(entry?.kind === 'change' ? entry : null, trace);
   const sender = useHost((host) => {
     const by = trace !== null && (isLab || entry === null) ? handledBy(host, trace) : null;

@@ -10,7 +10,7 @@ import { RaiseAlert } from '../../../shared/alerts/raise-alert.tsx';
 import { useAlertViewCounts } from '../../../shared/alerts/use-firing.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
-import { useAddress, useHost, useIsLab, useIsPast, useLacks } from '../../../shared/app/lab-context.tsx';
+import { useAddress, useHasOriginalApi, useHost, useIsLab, useIsPast } from '../../../shared/app/lab-context.tsx';
 import { useSession } from '../../../shared/app/session.ts';
 import { useActions } from '../../../shared/app/use-actions.tsx';
 import { ChooseInflux } from '../../../shared/backtest/influx-choice.tsx';
@@ -65,7 +65,7 @@ function useSearch(filter: HistoryFilter): ReturnType<typeof searchOf> {
 export default function HistoryView(): ReactElement {
   const filter = useHistoryFilter();
   const cluster = useSession((state) => state.cluster);
-  const [answering, areOriginals, isPast, isLab] = [useAnswering(), useLacks('alerts'), useIsPast(), useIsLab()];
+  const [answering, areOriginals, isPast, isLab] = [useAnswering(), useHasOriginalApi(), useIsPast(), useIsLab()];
   const [first, setFirst] = useState<string | null>(null);
   const members = answering.toSorted((a, b) => Number(b === first) - Number(a === first));
   const search = useSearch(filter);

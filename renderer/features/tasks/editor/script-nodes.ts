@@ -1,6 +1,6 @@
 /** Finds the lines, arguments and properties of each node in a script. Nodes have the same names as in the pipeline. */
 import { definePipeline } from '../../../../member/pipeline/define.ts';
-import type { CallNode, ChainNode, LambdaNode, Node } from '../../../../member/tick/syntax/node.ts';
+import type { CallNode, ChainNode, LambdaNode, Node as Expression } from '../../../../member/tick/syntax/node.ts';
 import { parseScript } from '../../../../member/tick/syntax/parser.ts';
 import type { Var } from '../../../../member/tick/evaluate/vars.ts';
 
@@ -39,64 +39,65 @@ export class ScriptNodes {
     }
   }
 
-  get(node: string): ScriptNode | undefined {
-    return this.nodes.get(node);
+  get(nodeName: string): ScriptNode | undefined {
+    return this.nodes.get(nodeName);
   }
 
   /** A node's lines, starting with the one that creates it. Nodes that don't appear in the script have none. */
-  linesOf(node: string): readonly number[] {
-    return this.lines.get(node) ?? [];
+  linesOf(nodeName: string): readonly number[] {
+    return this.lines.get(nodeName) ?? [];
   }
 
   /** The strings passed to a property, or to the node itself if `property` is null. */
-  texts(node: string, property: string | null): readonly string[] {
-    return this.args(node, property).flatMap((arg) => this.textOf(arg) ?? []);
+  texts(nodeName: string, property: string | null): readonly string[] {
+    return this.args(nodeName, property).flatMap((arg) => this.textOf(arg) ?? []);
   }
 
-  lambdas(node: string, property: string | null): readonly LambdaNode[] {
-    return this.args(node, property).flatMap((arg) => {
+  lambdas(nodeName: string, property: string | null): readonly LambdaNode[] {
+    return this.args(nodeName, property).flatMap((arg) => {
       const value = arg.kind === 'identifier' ? this.values.get(arg.name)?.value : undefined;
       if (value?.type === 'lambda') return [value.value];
       return arg.kind === 'lambda' ? [arg] : [];
     });
   }
 
-  private args(node: string, property: string | null): readonly Node[] {
-    const scriptNode = this.nodes.get(node);
-    if (scriptNode === undefined) return [];
-    if (property === null) return scriptNode.call.args;
-    return scriptNode.properties.filter(({ name }) => name === property).flatMap(({ args }) => args);
+  private args(nodeName: string, property: string | null): readonly Expression[] {
+    const node = this.nodes.get(nodeName);
+    if (node === undefined) return [];
+    if (property === null) return node.call.args;
+    return node.properties.filter(({ name }) => name === property).flatMap(({ args }) => args);
   }
 
-  private textOf(node: Node): string | undefined {
-    if (node.kind === 'string') return node.value;
-    const value = node.kind === 'identifier' ? this.values.get(node.name)?.value : undefined;
+  private textOf(arg: Expression): string | undefined {
+    if (arg.kind === 'string') return arg.value;
+    const value = arg.kind === 'identifier' ? this.values.get(arg.name)?.value : undefined;
     return value?.type === 'string' ? value.value : undefined;
   }
 }
 
-/** The 1-based lines of each node. `places` says where each node begins. */
+/** The line numbers of each node, counted from 1. `places` says where each node begins. */
 function linesByNode(
   script: string,
   places: ReadonlyMap<string, { readonly line: number }>,
 ): ReadonlyMap<string, readonly number[]> {
-  const text = script.split('\n');
-  const starts = new Set([...places.values()].map(({ line }) => line));
+  const texts = script.split('\n');
+  const firstLines = new Set([...places.values()].map(({ line }) => line));
+  const isIndented = (line: number): boolean => /^\s+\S/.test(texts[line - 1] ?? '');
 
-  return new Map(
-    [...places].map(([name, { line }]) => {
-      let end = line;
-      // Properties follow on indented lines, up to the next node. `text[end]` is the line after line `end`.
-      while (!starts.has(end + 1) && /^\s+\S/.test(text[end] ?? '')) end += 1;
-      return [name, Array.from({ length: end - line + 1 }, (_, index) => line + index)];
-    }),
-  );
+  // Properties follow on indented lines, up to the next node.
+  const linesFrom = (first: number): readonly number[] => {
+    const lines = [first];
+    for (let line = first + 1; isIndented(line) && !firstLines.has(line); line++) lines.push(line);
+    return lines;
+  };
+
+  return new Map([...places].map(([name, { line }]) => [name, linesFrom(line)]));
 }
 
 /** The nodes of a chain in the order in which they are written. A call after a dot is a property of the last one. */
 function nodesIn(chain: ChainNode): readonly ScriptNode[] {
   const links: ChainNode[] = [];
-  for (let link: Node = chain; link.kind === 'chain'; link = link.left) links.unshift(link);
+  for (let link: Expression = chain; link.kind === 'chain'; link = link.left) links.unshift(link);
   const nodes: { readonly call: CallNode; readonly properties: CallNode[] }[] = [];
 
   for (const { operator, right } of links) {

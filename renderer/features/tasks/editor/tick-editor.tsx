@@ -8,7 +8,7 @@ import { useDataNames } from './use-data-names.ts';
 import { varsOf } from '../../../shared/tickscript/script-vars.ts';
 import { tickscript } from './tickscript.ts';
 import { useStable } from '../../../ui/use-stable.ts';
-import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useHost } from '../../../shared/app/lab-context.tsx';
 
 interface TickEditorProps extends Omit<ComponentProps<typeof CodeEditor>, 'extensions'> {
   /** The values of the script's variables. */
@@ -23,7 +23,7 @@ interface TickEditorProps extends Omit<ComponentProps<typeof CodeEditor>, 'exten
  * lab's recent data.
  */
 export function TickEditor({ vars, isTemplate = false, isPlainText = false, ...props }: TickEditorProps): ReactElement {
-  const names = useDataNames(!isPlainText);
+  const names = useDataNames({ readsInflux: !isPlainText });
   const onCursor = useCursorWords('TICKscript');
   const [problems, setProblems] = useState<readonly Problem[]>([]);
   const sameVars = useStable(vars ?? {});
@@ -31,10 +31,10 @@ export function TickEditor({ vars, isTemplate = false, isPlainText = false, ...p
   const sharesHandlers = useScriptSharing();
   const hidesWarnings = useHost((host) => host.exercise !== undefined);
 
-  // Kapacitor 1.5.4, which lacks the API for alerts, doesn't report its topics. And no member does while it is down.
+  // An original doesn't report its topics. And no member does while it is down.
   const topics = useHost((host) => host.topics);
-  const isOldKapacitor = useLacks('alerts');
-  const knowsTopics = !isOldKapacitor && topics.length > 0;
+  const areOriginals = useHasOriginalApi();
+  const knowsTopics = !areOriginals && topics.length > 0;
 
   // Without `handledTopics`, the editor doesn't warn of a topic that has no handler.
   const handledTopics = topics.filter(({ handlers }) => handlers > 0).map(({ topic }) => topic);

@@ -1,7 +1,7 @@
 /** TICKscript support for the editor: highlighting, completion, help, errors and warnings. */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
-import { hoverTooltip, type EditorView } from '@codemirror/view';
+import { hoverTooltip, type EditorView, type Tooltip } from '@codemirror/view';
 import { findProblems } from '../../../../member/authoring/check/check-script.ts';
 import type { CheckOptions } from '../../../../member/pipeline/check/finding.ts';
 import type { DataNames } from '../../../../member/pipeline/editing/data-names.ts';
@@ -28,16 +28,7 @@ export function tickscript({
   return [
     tickLanguage,
     tickLanguage.data.of({ autocomplete: (context: CompletionContext) => complete(context, names) }),
-    hoverTooltip((view, position) => {
-      const word = view.state.wordAt(position);
-      if (word === null) return null;
-
-      const helped = wordAt(view.state.doc.toString(), word.from, word.to);
-      const dom = helped === null ? null : helpElement(helped);
-      // A problem's own tooltip is above the line, so the help goes below it there.
-      const above = !isNearProblem(view.state, position);
-      return dom === null ? null : { pos: word.from, end: word.to, above, create: () => ({ dom }) };
-    }),
+    hoverTooltip(helpTooltip),
     problems((script) => {
       // The editor has one mark for all that doesn't stop a script.
       const findings = findProblems(script, { ...checkOptions, names })
@@ -54,6 +45,20 @@ export function formatScript(script: string): string {
   const result = formatted(script);
   if (!result.ok) showNote({ title: 'The script was not formatted.', original: result.error, durationMs: 6_000 });
   return result.ok ? result.value : script;
+}
+
+/** The help for the word under the pointer. Null if it has none. */
+function helpTooltip({ state }: EditorView, position: number): Tooltip | null {
+  const range = state.wordAt(position);
+  if (range === null) return null;
+
+  const word = wordAt(state.doc.toString(), range.from, range.to);
+  const dom = word === null ? null : helpElement(word);
+  if (dom === null) return null;
+
+  // A problem's own tooltip is above the line, so the help goes below it there.
+  const above = !isNearProblem(state, position);
+  return { pos: range.from, end: range.to, above, create: () => ({ dom }) };
 }
 
 function complete(context: CompletionContext, names: DataNames): CompletionResult | null {
@@ -79,11 +84,12 @@ function completionOf(word: Word): Completion {
 function insertCall(view: EditorView, { name, detail }: Word, from: number, to: number): void {
   const hasBrackets = view.state.sliceDoc(to, to + 1) === '(';
   // `detail` is the call's signature.
-  const takesArguments = hasBrackets || !detail.startsWith('()');
+  const takesArguments = !detail.startsWith('()');
+  const beforeCursor = hasBrackets || takesArguments ? `${name}(` : `${name}()`;
 
   view.dispatch({
     changes: { from, to, insert: hasBrackets ? name : `${name}()` },
-    selection: { anchor: from + name.length + (takesArguments ? 1 : 2) },
+    selection: { anchor: from + beforeCursor.length },
     userEvent: 'input.complete',
   });
 }

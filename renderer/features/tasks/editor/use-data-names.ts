@@ -11,20 +11,20 @@ const secondsBack = 60;
  * The names (measurements, fields, tags) found in the data written in the last minute, for the editor's completion.
  * They are fetched only once, because they rarely change while a script is being edited.
  */
-export function useDataNames(isWanted = true): DataNames {
+export function useDataNames({ readsInflux = true } = {}): DataNames {
   const { bridge } = useLab();
   const isLab = useIsLab();
 
   // A connection takes the names from its InfluxDB (`stored`), and a lab from its recent writes.
-  const { stored } = useStoredMeasurements(isWanted ? [] : 'nothing');
-  const [names, setNames] = useState(noNames);
+  const { stored } = useStoredMeasurements({ isEnabled: readsInflux, ruleMeasurements: [] });
+  const [labNames, setLabNames] = useState(noNames);
 
   useEffect(() => {
     let isUnmounted = false;
     const read = async (): Promise<void> => {
       const answer = await bridge.request('data.recent', { seconds: secondsBack });
       // If the request fails, the editor's autocomplete offers only TICKscript's built-in names.
-      if (answer.ok && !isUnmounted) setNames(namesIn(answer.value.writes));
+      if (answer.ok && !isUnmounted) setLabNames(namesIn(answer.value.writes));
     };
 
     if (isLab) void read();
@@ -33,7 +33,7 @@ export function useDataNames(isWanted = true): DataNames {
     };
   }, [bridge, isLab]);
 
-  return useMemo(() => (stored === null ? names : storedNames(stored)), [names, stored]);
+  return useMemo(() => (stored === null ? labNames : storedNames(stored)), [labNames, stored]);
 }
 
 function storedNames(stored: readonly StoredMeasurement[]): DataNames {

@@ -1,6 +1,6 @@
 /** Finds out whether the handlers in a script send once for the cluster, or once for each member. */
 import { getCluster } from '../../../../member/api/routes/cluster.ts';
-import { useLacks } from '../../../shared/app/lab-context.tsx';
+import { useHasOriginalApi } from '../../../shared/app/lab-context.tsx';
 import { useAsked, useEachLive } from '../../../shared/api/use-live.ts';
 
 /**
@@ -10,8 +10,8 @@ import { useAsked, useEachLive } from '../../../shared/api/use-live.ts';
 export function useScriptSharing(): boolean {
   const members = useAsked();
 
-  // Only InfluxData's Kapacitor lacks the API for alerts. It never shares handlers.
-  const areOriginals = useLacks('alerts');
+  // InfluxData's Kapacitor never shares handlers.
+  const areOriginals = useHasOriginalApi();
   const read = useEachLive(areOriginals ? [] : members, getCluster(['shared-script-handlers']), { everyMs: 30_000 });
   if (areOriginals) return false;
 

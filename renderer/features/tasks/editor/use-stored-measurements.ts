@@ -9,22 +9,28 @@ interface Stored {
   readonly error: HostError | null;
 }
 
-/**
- * Reads the names in a connection's InfluxDB, once. `ofRule` says who asks, and later changes of its list are
- * ignored. A list is a rule's page with its own measurements, and the host answers it only while replays are
- * switched on. Null is any other page, and 'nothing' reads nothing.
- */
-export function useStoredMeasurements(ofRule: readonly string[] | null | 'nothing'): Stored {
+interface StoredOptions {
+  /** While this is false, nothing is read. */
+  readonly isEnabled?: boolean;
+  /**
+   * A rule's page names its measurements here, and gets a cheaper list, in which only those are sure to have their
+   * tags. The host answers it only while replays are switched on. Other pages pass null. Later changes are ignored.
+   */
+  readonly ruleMeasurements: readonly string[] | null;
+}
+
+/** Reads the names in a connection's InfluxDB, once. */
+export function useStoredMeasurements({ isEnabled = true, ruleMeasurements }: StoredOptions): Stored {
   const { bridge } = useLab();
   const isLab = useIsLab();
-  const [firstAsked] = useState(ofRule === 'nothing' ? [] : ofRule);
-  const isWanted = !isLab && ofRule !== 'nothing';
+  const [firstMeasurements] = useState(ruleMeasurements);
+  const isWanted = isEnabled && !isLab;
   const [state, setState] = useState<Stored>({ stored: null, error: null });
 
   useEffect(() => {
     let isUnmounted = false;
     const read = async (): Promise<void> => {
-      const answer = await bridge.request('connection.measurements', firstAsked);
+      const answer = await bridge.request('connection.measurements', firstMeasurements);
       if (!isUnmounted)
         setState(answer.ok ? { stored: answer.value, error: null } : { stored: null, error: answer.error });
     };
@@ -33,7 +39,7 @@ export function useStoredMeasurements(ofRule: readonly string[] | null | 'nothin
     return () => {
       isUnmounted = true;
     };
-  }, [bridge, isWanted, firstAsked]);
+  }, [bridge, isWanted, firstMeasurements]);
 
   return state;
 }

@@ -132,39 +132,40 @@ function useSavedHandlers({ content, saved: task, holders }: TaskDraft) {
   const answering = useAnswering();
   const member = answering.find((name) => holders.includes(name)) ?? answering[0] ?? null;
 
-  const before = task === undefined ? [] : factsOf(task).topics;
+  const oldTopics = task === undefined ? [] : factsOf(task).topics;
   const outline = useMemo(() => outlineOfTask(content), [content]);
 
   // A half-typed script says nothing about its topics, and a template has no handler.
-  const after = outline.known === 'nothing' || content.isTemplate === true ? before : topicsIn(outline);
-  const topics = useStable([...new Set([...before, ...after])]);
+  const keepsTopics = outline.known === 'nothing' || content.isTemplate === true;
+  const newTopics = keepsTopics ? oldTopics : topicsIn(outline);
+  const topics = useStable([...new Set([...oldTopics, ...newTopics])]);
   const read = useHandlers(member, topics, { everyMs: 5_000 * topics.length });
 
   // The handler with the rule's name is the rule's own (`saved`), unless other rules may reach it too.
-  const named = [...read.values()]
+  const namesake = [...read.values()]
     .flatMap(({ handlers }) => handlers ?? [])
     .find(({ id }) => id === handlerIdOf(content.id));
-  const isLocked = named !== undefined && !isOnlyFor(named, content.id);
-  const saved = isLocked ? undefined : named;
+  const isLocked = namesake !== undefined && !isOnlyFor(namesake, content.id);
+  const saved = isLocked ? undefined : namesake;
 
-  // The rule's handler stays in its topic if the script still has that. `inTopic` is null until it has been read.
-  const topic = after.find((name) => name === saved?.topic) ?? after[0] ?? '';
-  const inTopic = topic === '' ? [] : (read.get(topic)?.handlers ?? null);
+  // The rule's handler stays in its topic if the script still has that. `topicHandlers` is null until it has been read.
+  const topic = newTopics.find((name) => name === saved?.topic) ?? newTopics[0] ?? '';
+  const topicHandlers = topic === '' ? [] : (read.get(topic)?.handlers ?? null);
 
   const unread = [...read.values()].find(({ handlers }) => handlers === null);
-  const why = unread?.error
+  const unreadWords = unread?.error
     ? `could not be read from ${member}: ${plainFailure(unread.error)}`
     : 'are still being read';
 
   return {
     outline,
     topic,
-    hasOneTopic: after.length === 1 && content.isTemplate !== true && topicProblem(topic) === null,
+    hasOneTopic: newTopics.length === 1 && content.isTemplate !== true && topicProblem(topic) === null,
     saved,
     isLocked,
-    others: inTopic && otherHandlers(inTopic, content.id),
-    whyUnread: unread === undefined ? null : `The topic’s handlers ${why}.`,
-    isMoved: before.some((name) => !after.includes(name)),
+    others: topicHandlers && otherHandlers(topicHandlers, content.id),
+    whyUnread: unread === undefined ? null : `The topic’s handlers ${unreadWords}.`,
+    isMoved: oldTopics.some((name) => !newTopics.includes(name)),
   };
 }
 

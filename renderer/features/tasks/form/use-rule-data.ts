@@ -18,15 +18,17 @@ export function useRuleData(
   seconds: number,
 ): TryDataState & { readonly known: readonly KnownMeasurement[] } {
   const isLab = useIsLab();
-  const { stored, error } = useStoredMeasurements(measurement === null ? null : [measurement]);
+  const ruleMeasurements = measurement === null ? null : [measurement];
 
-  // Undefined in a lab, and until a connection's InfluxDB has listed its measurements.
-  const isStored = stored?.some(({ name }) => name === measurement);
+  // `stored` is null in a lab, and until a connection's InfluxDB has listed its measurements.
+  const { stored, error } = useStoredMeasurements({ ruleMeasurements });
+  const isInInflux = stored !== null && stored.some(({ name }) => name === measurement);
+  const isMissingInInflux = stored !== null && !isInInflux;
 
-  const allPoints = { kind: 'recent', seconds } as const;
-  const canRead = isStored === true && measurement !== null;
-  const rulePoints = canRead ? { ...allPoints, measurements: [measurement], isForRule: true } : null;
-  const read = useTryData(isLab ? allPoints : rulePoints);
+  const labSource = { kind: 'recent', seconds } as const;
+  const canReadInflux = isInInflux && ruleMeasurements !== null;
+  const influxSource = canReadInflux ? { ...labSource, measurements: ruleMeasurements, isForRule: true } : null;
+  const read = useTryData(isLab ? labSource : influxSource);
 
   // The members also report what has arrived, by name only. No task can read points without a retention policy.
   const arrivals = useArrivals().filter(({ rp }) => rp !== '');
@@ -38,5 +40,5 @@ export function useRuleData(
     return withStored(measurementsIn(read.data?.writes ?? []), namedOnly);
   }, [read.data, stored, arrived]);
 
-  return { data: isStored === false ? noData : read.data, error: error ?? read.error, known };
+  return { data: isMissingInInflux ? noData : read.data, error: error ?? read.error, known };
 }

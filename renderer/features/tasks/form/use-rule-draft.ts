@@ -21,7 +21,7 @@ export interface RuleDraft {
 
 export function useRuleDraft(draft: TaskDraft, rule: Rule): RuleDraft {
   const { data, known } = useRuleData(rule.measurement, recentSeconds);
-  useProposal(draft.form, known, draft.start === 'rule');
+  useProposal(draft.form, known, { isNew: draft.start === 'rule' });
 
   return {
     rule,
@@ -32,23 +32,30 @@ export function useRuleDraft(draft: TaskDraft, rule: Rule): RuleDraft {
 }
 
 /** Fills a new form from the data. That may arrive only after the user has typed a threshold. */
-function useProposal({ rule, script }: NewTask, known: readonly KnownMeasurement[], isNew: boolean): void {
+function useProposal(
+  { rule, script }: NewTask,
+  known: readonly KnownMeasurement[],
+  { isNew }: { readonly isNew: boolean },
+): void {
   const isLab = useIsLab();
   const topicWithHandlers = useHost((host) => host.topics.find(({ handlers }) => handlers > 0)?.topic ?? '');
-
-  // A field that the user has deleted must not come back.
-  const hasHadField = useRef(script !== null);
 
   // The draft has no script until its first change.
   const isUntouched = script === null;
   const arrived = measurementOf(rule, known);
 
+  // A field that the user has deleted must not come back.
+  const hasHadField = useRef(!isUntouched);
+
   useEffect(() => {
-    hasHadField.current = !isUntouched && (hasHadField.current || rule.field !== '');
+    if (isUntouched) hasHadField.current = false;
+    else if (rule.field !== '') hasHadField.current = true;
+
     if (!isNew || arrived === undefined) return;
 
     const lacksField = !hasHadField.current && rule.kind !== 'deadman' && arrived.fields.length > 0;
-    if (!isUntouched && !lacksField) return;
+    const needsProposal = isUntouched || lacksField;
+    if (!needsProposal) return;
 
     // A lab's sample topic is about the CPU, so other measurements get a topic of their own there.
     const usualTopic = arrived.name === 'cpu' || !isLab ? topicWithHandlers : topicFor(arrived.name);

@@ -87,8 +87,11 @@ export function listRows(
 
     const isOpen = wanted !== '' || hasFacet || !folded.includes(section);
     const heading = { kind: 'heading', key: `section:${section}`, section, count: inside.length, isOpen } as const;
+
+    // A heading that would leave the list empty stays in it.
+    const canPark = lastSections.includes(section) && rows.length > 0;
     if (isOpen) rows.push(heading, ...inside);
-    else if (lastSections.includes(section) && rows.length > 0) parked.push(heading);
+    else if (canPark) parked.push(heading);
     else rows.push(heading);
   }
 

@@ -5,7 +5,7 @@ import { catalogs as catalogLists, useCatalogs } from '../../../shared/api/catal
 import { taskFigures } from '../../../shared/api/task-figures.ts';
 import { useAnswering, type Live } from '../../../shared/api/use-live.ts';
 import { useLives, useValues } from '../../../shared/api/use-source.ts';
-import { useHost, useLacks } from '../../../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useHost } from '../../../shared/app/lab-context.tsx';
 import { dayAndTime } from '../../../state/selectors/words.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { useStable } from '../../../ui/use-stable.ts';
@@ -69,8 +69,7 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
   const findings = useFindings();
   const answering = useAnswering();
 
-  // Only InfluxData's Kapacitor lacks the API for alerts.
-  const areOriginals = useLacks('alerts');
+  const areOriginals = useHasOriginalApi();
 
   const rows = useMemo(() => taskRows(new Map(Array.from(catalogs, ([name, { tasks }]) => [name, tasks]))), [catalogs]);
   const namesTasks = membersWithAlertApi.length > 0;

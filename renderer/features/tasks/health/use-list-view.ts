@@ -52,15 +52,14 @@ export function taskFacets(rows: readonly HealthRow[], view: ListView): readonly
     onChange: (value) => view.change({ [key]: value }),
   });
 
-  const kinds = grouped<string, string>(
-    rows.flatMap(({ diagnoses }) => [...new Set(diagnoses.map(({ kind }) => kind))]),
-    (kind) => kind,
-  );
+  const countTasksWith = (problem: string): number =>
+    rows.filter(({ diagnoses }) => diagnoses.some(({ kind }) => kind === problem)).length;
   const problemOptions = Object.entries(problems).map(([value, name]) => ({
     value,
     name,
-    count: kinds.get(value)?.length ?? 0,
+    count: countTasksWith(value),
   }));
+
   const sources = Array.from(
     grouped(rows, ({ source }) => source),
     ([name, tasks]) => ({ value: name, name, count: tasks.length }),

@@ -36,8 +36,7 @@ export async function deleteRule(cluster: RuleCluster, row: TaskRow): Promise<vo
     actions: undoActions(cluster, changed),
   });
 
-  // A lab stops the data that it has simulated for the rule.
-  if (changed.isEverywhere) await cluster.endPlaying(model);
+  if (changed.isEverywhere) await cluster.stopSimulatedData(model);
 }
 
 export function deletionDialogue(

@@ -25,8 +25,7 @@ export async function renameRule(cluster: RuleCluster, row: TaskRow, newName: st
   if (!changed.isEverywhere) return;
 
   showNote({ title: `${id} is now ${newName}.`, text: changed.remark, icon: Check });
-  // A lab stops the data that it has simulated under the old name.
-  await cluster.endPlaying(model, newName);
+  await cluster.stopSimulatedData(model, newName);
 }
 
 export function renameDialogue(

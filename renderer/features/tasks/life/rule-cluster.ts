@@ -8,7 +8,7 @@ import { useTaskSharing, type TaskSharing } from '../../../shared/tasks/task-sha
 import { inWords } from '../../../state/selectors/words.ts';
 import type { Row } from '../task-rows.ts';
 import type { TaskVersion } from './left-behind.ts';
-import { useEndPlaying, type EndPlaying } from './use-end-playing.ts';
+import { useStopSimulatedData, type StopSimulatedData } from './use-stop-simulated-data.ts';
 
 export interface RuleCluster {
   /** The name of its tab. */
@@ -16,12 +16,12 @@ export interface RuleCluster {
   readonly changes: RuleChanges;
   readonly sharing: TaskSharing;
   /** Stops a lab's simulated data for a rule that is gone. */
-  readonly endPlaying: EndPlaying;
+  readonly stopSimulatedData: StopSimulatedData;
 }
 
 export function useRuleCluster(): RuleCluster {
   const name = useSession((state) => state.cluster);
-  return { name, changes: useRuleChanges(), sharing: useTaskSharing(), endPlaying: useEndPlaying() };
+  return { name, changes: useRuleChanges(), sharing: useTaskSharing(), stopSimulatedData: useStopSimulatedData() };
 }
 
 /** The members to send a change to. Without sharing, that is all of `members`. With it, one is enough. */

@@ -15,7 +15,6 @@ import type { MemberApi } from '../../../shared/api/member-api.ts';
 import { plainFailure } from '../../../shared/api/plain-failure.ts';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { failureSentence } from '../../../shared/tasks/task-changes.ts';
-import type { TaskSharing } from '../../../shared/tasks/task-sharing.ts';
 import { inWords } from '../../../state/selectors/words.ts';
 import { showNote } from '../../../ui/toasts.tsx';
 import { askAboutRest, changeRule, type Dialogue } from '../life/change-rule.ts';
@@ -52,6 +51,9 @@ export async function saveOnMembers(
   members: readonly string[],
 ): Promise<void> {
   const { content, base } = order;
+  const isNewTask = base === undefined;
+
+  // A member that has one of these scripts is no conflict.
   const seenScripts = [base ?? '', content.script];
 
   /** Why the last attempt was refused as outdated, until the user has been told. */
@@ -59,7 +61,6 @@ export async function saveOnMembers(
 
   // Somebody may save again while the user is asked, so each answer is followed by another look.
   for (;;) {
-    const isNewTask = base === undefined;
     const mayConflict = !isNewTask || refusal !== undefined;
     const others: OtherScripts = mayConflict ? await fetchOtherScripts(api, content, members, seenScripts) : new Map();
     const hasConflict = others.size > 0 || refusal !== undefined;
@@ -137,8 +138,15 @@ class TaskSave {
     if (this.#isSaved || !haveAllSaved) return;
 
     this.#isSaved = true;
-    showSaved(this.#order.content.id, this.#outcomes, this.#isShared ? this.#cluster.sharing : null, remark);
+    showSaved(this.#order.content.id, this.#savedPlace(), this.#outcomes, remark);
     this.#order.onSaved();
+  }
+
+  /** Where the task is saved now, in words. */
+  #savedPlace(): string {
+    const [writer = ''] = this.#outcomes.keys();
+    if (this.#isShared) return this.#cluster.sharing.placeOf(writer);
+    return this.#outcomes.size === 1 ? writer : `${inWords(this.#outcomes.size)} members`;
   }
 
   /** Returns the next attempt. Null if there is none. */
@@ -166,11 +174,8 @@ class TaskSave {
   }
 }
 
-/** `sharing` is given for a shared task. */
-function showSaved(id: string, outcomes: MemberOutcomes, sharing: TaskSharing | null, text: string | undefined): void {
-  const [writer = ''] = outcomes.keys();
+function showSaved(id: string, place: string, outcomes: MemberOutcomes, text: string | undefined): void {
   const isEnabled = [...outcomes.values()].every((outcome) => outcome.isNewlyStarted === true);
-  const place = sharing?.placeOf(writer) ?? (outcomes.size === 1 ? writer : `${inWords(outcomes.size)} members`);
 
   showNote({
     title: `${id} is saved${isEnabled ? ' and enabled' : ''} on ${place}.`,

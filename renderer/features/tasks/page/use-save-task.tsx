@@ -1,6 +1,5 @@
 /** A task's one Save. It asks its questions first, then writes the service, and has the host write the rule. */
 import { useEffect, useRef, useState } from 'react';
-import { err, ok, type Result } from '../../../../member/base/result.ts';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
 import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
@@ -58,8 +57,8 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
 
     const prepare = async (): Promise<boolean> => {
       const service = await saveService(cluster.name, content.id, destination, canGoReal);
-      setError(service.ok ? null : service.error);
-      return service.ok;
+      setError(service.kind === 'failed' ? service.error : null);
+      return service.kind === 'ready';
     };
 
     const isNew = draft.start !== null;
@@ -153,32 +152,36 @@ function describeEdit(
   };
 }
 
-/** The error is null if the user has cancelled. `canGoReal` is true if the lab may be switched to real alerts. */
+type ServiceOutcome =
+  | { readonly kind: 'ready' | 'cancelled' }
+  | { readonly kind: 'failed'; readonly error: string | null };
+
+/** Asks about the receiver's service, and saves its settings. `canGoReal` is true if the lab may be switched to real alerts. */
 async function saveService(
   cluster: string,
   task: string,
   destination: RuleDestination,
   canGoReal: boolean,
-): Promise<Result<void, string | null>> {
+): Promise<ServiceOutcome> {
   const { handler, service, changesService, isNewOutside } = destination;
-  if (handler === null) return ok(undefined);
+  if (handler === null) return { kind: 'ready' };
 
   const replacesSettings = changesService && service.need?.isOn === true;
   if (replacesSettings) {
     const choice = await ask<'yes' | 'no'>(cluster, (answer) => (
       <ReplaceAddressDialog handler={handler} task={task} onClose={answer} />
     ));
-    if (choice === 'no') return err(null);
+    if (choice === 'no') return { kind: 'cancelled' };
   }
 
   if (changesService) {
     const saved = await service.save();
-    if (!saved.ok) return saved;
+    if (!saved.ok) return { kind: 'failed', error: saved.error };
   }
 
   // The dialog itself switches the lab, which must happen before the rule's first alert.
   const added = handlerReceiver(handler, [task]);
   if (canGoReal && isNewOutside)
     await ask<'yes' | 'no'>(cluster, (answer) => <SendForRealDialog added={added} onClose={answer} />);
-  return ok(undefined);
+  return { kind: 'ready' };
 }

@@ -46,14 +46,14 @@ export const resultOf = (path: string, tests: readonly TestResult[]): TestResult
 export function shownFiles(project: ProjectState, around: Surroundings): readonly ShownFile[] {
   const prefix = fileDraftName(project, '');
   const draftNames = [...around.drafts.keys()].filter((name) => name.startsWith(prefix));
-  const drafted = draftNames.map((name) => name.slice(prefix.length));
-  const unsaved = drafted.filter((path) => !project.files.some((file) => file.path === path)).map(unsavedFile);
+  const draftPaths = draftNames.map((name) => name.slice(prefix.length));
+  const draftOnlyFiles = draftPaths.filter((path) => !project.files.some((file) => file.path === path)).map(emptyFile);
 
-  return [...project.files, ...unsaved].map((file) => {
+  return [...project.files, ...draftOnlyFiles].map((file) => {
     const stored = around.drafts.get(prefix + file.path);
     const isEdited = stored !== undefined && stored.text !== stored.base && stored.text !== file.text;
     const draft = isEdited ? stored : undefined;
-    return { ...file, draft, isOnDisk: !unsaved.includes(file), state: fileState(file, draft, project, around) };
+    return { ...file, draft, isOnDisk: !draftOnlyFiles.includes(file), state: fileState(file, draft, project, around) };
   });
 }
 
@@ -63,7 +63,7 @@ function kindByPath(path: string): FollowedFile['kind'] {
   return path.startsWith('handlers/') ? 'handler' : 'task';
 }
 
-function unsavedFile(path: string): FollowedFile {
+function emptyFile(path: string): FollowedFile {
   return {
     path,
     kind: kindByPath(path),
@@ -105,8 +105,9 @@ function fileState(
   // Somebody may have changed the task on a member since the file was sent.
   const task = taskOfFile(file);
   const row = rows.find(({ id }) => id === task?.id);
-  if (row !== undefined && (row.differing.length > 0 || row.model.script.trim() !== task?.script.trim()))
-    return partial('differs on a member');
+  const differsOnMember =
+    row !== undefined && (row.differing.length > 0 || row.model.script.trim() !== task?.script.trim());
+  if (differsOnMember) return partial('differs on a member');
   if (row?.model.status === 'disabled') return partial('disabled');
   return fine(members === 1 ? 'on the member' : `same on ${members} members`);
 }

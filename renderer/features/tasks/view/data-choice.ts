@@ -13,7 +13,7 @@ export const ranges = [
 export interface DataChoice {
   readonly kind: 'recent' | 'lines' | 'recording' | 'test';
   /** The rule whose view was shown last. */
-  readonly owner: string | null;
+  readonly lastRuleKey: string | null;
   readonly lengthMs: number;
   readonly text: string;
   readonly recording: { readonly member: string; readonly id: string } | null;
@@ -23,7 +23,7 @@ export interface DataChoice {
 
 export const useDataChoice = create<DataChoice>(() => ({
   kind: 'recent',
-  owner: null,
+  lastRuleKey: null,
   lengthMs: 3_600_000,
   text: '',
   recording: null,
@@ -36,17 +36,19 @@ session.subscribe((now, before) => {
   useDataChoice.setState(({ kind }) => ({ kind: kind === 'lines' ? kind : 'recent', recording: null, test: null }));
 });
 
-/** The choice as it applies to one rule. `owner` names the rule, and unlike `task` stays the same while a new rule's name is typed. */
-export function useChoiceFor(task: string, owner: string): DataChoice {
+/** The choice as it applies to one rule. Unlike `task`, `ruleKey` stays the same while a new rule's name is typed. */
+export function useChoiceFor(task: string, ruleKey: string): DataChoice {
   const choice = useDataChoice();
-  useEffect(() => useDataChoice.setState((before) => ({ owner, kind: kindFor(before, owner) })), [owner]);
+  useEffect(() => {
+    useDataChoice.setState((before) => ({ lastRuleKey: ruleKey, kind: kindFor(before, ruleKey) }));
+  }, [ruleKey]);
 
-  // A test's data is offered only to the task that it tests.
-  const isForeign = choice.kind === 'test' && choice.test?.task !== task;
-  return { ...choice, kind: isForeign ? 'recent' : kindFor(choice, owner) };
+  const isOtherTasksTest = choice.kind === 'test' && choice.test?.task !== task;
+  return { ...choice, kind: isOtherTasksTest ? 'recent' : kindFor(choice, ruleKey) };
 }
 
 /** Another rule starts with the recent data again, unless the user has asked to see a test. */
-function kindFor({ kind, owner: earlier }: DataChoice, owner: string): DataChoice['kind'] {
-  return kind === 'test' || earlier === null || earlier === owner ? kind : 'recent';
+function kindFor({ kind, lastRuleKey }: DataChoice, ruleKey: string): DataChoice['kind'] {
+  const isAnotherRule = lastRuleKey !== null && lastRuleKey !== ruleKey;
+  return isAnotherRule && kind !== 'test' ? 'recent' : kind;
 }

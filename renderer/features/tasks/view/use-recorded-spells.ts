@@ -3,7 +3,7 @@ import { getHistory } from '../../../../member/api/routes/alerts.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import type { Spell } from '../../../../member/base/rule-view.ts';
 import { useAnswering, useLive } from '../../../shared/api/use-live.ts';
-import { useLacks } from '../../../shared/app/lab-context.tsx';
+import { useHasOriginalApi } from '../../../shared/app/lab-context.tsx';
 import { recordedChanges, recordedSpells, type RecordedChange } from '../../../shared/rule-view/chart-parts.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import type { GroupSpells } from './chart-content.ts';
@@ -15,7 +15,7 @@ export function useRecordedSpells(
   claim: Claim | undefined,
   fromMs: number,
 ): readonly Spell[] | null {
-  const entries = useHistory(pane, claim ?? 'no group')?.entries ?? null;
+  const entries = useHistory(pane, { isEnabled: claim !== undefined, alertId: claim?.id })?.entries ?? null;
   if (pane.record === null || claim === undefined) return null;
 
   const isAnythingKnown = entries !== null || claim.alert !== undefined;
@@ -30,7 +30,7 @@ export function useOtherGroupsSpells(
   chosen: Claim | undefined,
   fromMs: number,
 ): GroupSpells[] | null {
-  const history = useHistory(pane, 'all groups');
+  const history = useHistory(pane, { isEnabled: true });
   if (pane.record === null || history === null || history.next !== null) return null;
 
   const byId = grouped(history.entries, ({ id }) => id);
@@ -50,13 +50,19 @@ export function useOtherGroupsSpells(
   });
 }
 
-/** The newest page of the rule's history in the view's range. Null for no group, on an original, and until it has been read. */
-function useHistory({ record, subject, choice }: ViewPaneState, groups: Claim | 'all groups' | 'no group') {
-  const [member = null] = useAnswering();
-  const lacksHistory = useLacks('alerts');
-  const isWanted = record !== null && groups !== 'no group' && !lacksHistory;
+interface HistoryOptions {
+  readonly isEnabled: boolean;
+  /** Limits the history to one group's alert. */
+  readonly alertId?: string | undefined;
+}
 
-  const filter = typeof groups === 'string' ? {} : { id: groups.id };
+/** The newest page of the rule's history in the view's range. Null on an original, and until it has been read. */
+function useHistory({ record, subject, choice }: ViewPaneState, { isEnabled, alertId }: HistoryOptions) {
+  const [member = null] = useAnswering();
+  const areOriginals = useHasOriginalApi();
+  const isWanted = isEnabled && record !== null && !areOriginals;
+
+  const filter = alertId === undefined ? {} : { id: alertId };
   const request = getHistory({ task: subject.draft.task, ...filter, since: `${Math.ceil(choice.lengthMs / 60_000)}m` });
   return useLive(isWanted ? member : null, request, { everyMs: 5_000 }).value;
 }

@@ -60,7 +60,7 @@ test('replays pasted lines, and says what is wrong with them', async () => {
 });
 
 test('the pasted lines of another rule are kept, but are not the source', async () => {
-  useDataChoice.setState({ kind: 'lines', text: 'cpu v=1', owner: 'other' });
+  useDataChoice.setState({ kind: 'lines', text: 'cpu v=1', lastRuleKey: 'other' });
   const lab = await open('topology');
 
   expect(lab.jobs.length).toBeGreaterThan(0);

@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom';
 import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
 import type { RuleView } from '../../../../member/base/rule-view.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
-import { useCanChange, useHost, useIsLab, useLacks } from '../../../shared/app/lab-context.tsx';
+import { useCanChange, useHasOriginalApi, useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
 import { SourceLine, TroubleRemedy, ViewHeadline } from '../../../shared/rule-view/view-parts.tsx';
 import { wantedGroup } from '../../../shared/rule-view/wanted-group.ts';
 import { counted, figure } from '../../../state/selectors/words.ts';
@@ -156,8 +156,8 @@ const noWrites: readonly PreviewWrite[] = [];
 /** Says if the replayed events would go to a topic without handlers. */
 function useUnheardTopic(view: RuleView | undefined): string | null {
   const topics = useHost((host) => host.topics);
-  // Kapacitor 1.5.4, which lacks the API for alerts, doesn't report its topics.
-  const areTopicsUnknown = useLacks('alerts');
+  // An original doesn't report its topics.
+  const areTopicsUnknown = useHasOriginalApi();
   if (areTopicsUnknown || view === undefined || view.eventCount === 0) return null;
 
   const hasScriptHandlers = view.topics.some((topic) => taskOfTopic(topic) !== undefined);

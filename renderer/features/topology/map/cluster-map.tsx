@@ -92,7 +92,7 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
         <MapOverlay model={model} highlighted={highlighted} height={size.height} />
       </div>
       <OutlookBanner topic={model.topic} />
-      {hasLegend && <MapLegend isMany={model.places.kind === 'circle'} hasLinks={model.links.length > 0} />}
+      {hasLegend && <MapLegend isCircle={model.places.kind === 'circle'} hasLinks={model.links.length > 0} />}
       <ZoomButtons onZoom={zoom} onFit={fit} />
       {drag.drag !== null && <DragHint drag={drag.drag} links={model.links} />}
       {menu}

@@ -13,7 +13,7 @@ interface ShownLinks {
 
 /**
  * With up to three members, all links are shown. Larger clusters show only links with something to report, plus the
- * hovered member's links.
+ * hovered member's links. `hovered` is a member's name, or `link:KEY` for a link.
  */
 export function useShownLinks({ members, links, places }: MapModel, hovered: string | null): ShownLinks {
   const selection = useSession((state) => state.selection);
@@ -31,8 +31,9 @@ export function useShownLinks({ members, links, places }: MapModel, hovered: str
   if (!hasRoom) return { links: links.filter(isSelected), highlighted, isSelected };
   if (members.length <= 3) return { links, highlighted, isSelected };
 
+  const isHovered = (link: LinkFacts): boolean => `link:${link.key}` === hovered;
   const shownLinks = links.filter(
-    (link) => hasTrouble(link) || isSelected(link) || `link:${link.key}` === hovered || isLiveLinkOf(highlighted, link),
+    (link) => hasTrouble(link) || isSelected(link) || isHovered(link) || isLiveLinkOf(highlighted, link),
   );
   return { links: shownLinks, highlighted, isSelected };
 }

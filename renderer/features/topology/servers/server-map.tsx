@@ -11,7 +11,7 @@ import { MemberCard } from './member-card.tsx';
 import { DataColumn, ReceiverColumn, useFolded, type ColumnProps } from './overview-columns.tsx';
 import { useOverview } from './use-overview.ts';
 
-const rowPx = { least: 48, usual: 68 };
+const rowPx = { leastForData: 48, leastForReceivers: 56, usual: 68 };
 const usualHeight = 336;
 
 /** The room that the map needs beside the members' card, and above and below it. */
@@ -23,17 +23,17 @@ export default function ServerMap({ size }: { readonly size: Size }): ReactEleme
   const dataColumn = useFolded(databases);
   const receiverColumn = useFolded(receivers);
   const menu = useMapMenu();
-  const isMany = useMemberNames().length > 3;
+  const memberCount = useMemberNames().length;
   const areOriginals = useAreOriginals();
   // Null until the user zooms. The map then fits itself to the window.
   const [chosenZoom, setZoom] = useState<number | null>(null);
 
-  const cardWidth = isMany ? 300 : 232;
+  const cardWidth = memberCount > 3 ? 300 : 232;
 
   const height = Math.max(
     usualHeight,
-    rowPx.least * (dataColumn.rowCount + outages.length),
-    (rowPx.least + 8) * receiverColumn.rowCount,
+    rowPx.leastForData * (dataColumn.rowCount + outages.length),
+    rowPx.leastForReceivers * receiverColumn.rowCount,
   );
 
   const fit = Math.min(1, size.width / (cardWidth + margins.width), size.height / (height + margins.height));
@@ -69,7 +69,7 @@ export default function ServerMap({ size }: { readonly size: Size }): ReactEleme
         </div>
       </div>
       <OutlookBanner topic={null} />
-      {!areOriginals && <MapLegend isMany={false} hasLinks={false} />}
+      {!areOriginals && <MapLegend isCircle={false} hasLinks={false} />}
       <ZoomButtons onZoom={zoomBy} onFit={() => setZoom(null)} />
       {menu.menu}
     </div>
