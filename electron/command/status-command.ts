@@ -141,8 +141,8 @@ async function printClusterStatus(
 ): Promise<Verdict | null> {
   const linger = () => Promise.race([pause(watchMs, undefined, { ref: false }), interrupted]);
 
-  output.progress(watchMs === undefined ? 'Asking the members' : 'Watching the members');
   const watched = await watchCluster(cluster, skipVerify, home, {
+    onConnecting: () => output.progress(watchMs === undefined ? 'Asking the members' : 'Watching the members'),
     linger: watchMs === undefined ? undefined : linger,
     influx: { logsInOnlyIfNeeded: true, onTokenWithheld: troubleOnce(output) },
   });

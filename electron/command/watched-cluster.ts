@@ -14,6 +14,8 @@ import { resolveTarget } from './cluster-target.ts';
 const reachLimitMs = 30_000;
 
 interface WatchOptions {
+  /** Called once nothing is left to ask the user, so that a line of progress can't cover a prompt. */
+  readonly onConnecting?: () => void;
   /** The cluster is watched until this has resolved. */
   readonly linger?: (() => Promise<void>) | undefined;
   /** How the environment's login is used for the InfluxDB that a server names. */
@@ -25,10 +27,11 @@ export async function watchCluster(
   cluster: NamedCluster,
   skipVerify: boolean,
   home: string,
-  { linger, influx }: WatchOptions = {},
+  { onConnecting, linger, influx }: WatchOptions = {},
 ): Promise<Result<{ readonly remote: RemoteCluster; readonly state: HostState }, string>> {
   const target = await resolveTarget({ cluster, skipVerify, isConfirmed: false }, process.env, home);
   if (!target.ok) return target;
+  onConnecting?.();
 
   const store = new StateStore(connectionHost(target.value.settings));
   const remote = new RemoteCluster({ ...target.value, store, network: realNetwork, onNoticed: () => undefined });
