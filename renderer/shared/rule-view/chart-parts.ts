@@ -57,15 +57,26 @@ export interface RecordedChange {
   readonly previous?: RaisedLevel | 'OK';
 }
 
-/** One alert's changes, oldest first. Several topics and members may note the same one. */
+/** One alert's changes, oldest first. `entries` are newest first, and several topics and members may note the same change. */
 export function recordedChanges(
   entries: readonly HistoryEntry[],
   id: string,
   isQueried: boolean,
 ): readonly RecordedChange[] {
   const ofAlert = entries.flatMap((entry) => (entry.kind === 'change' && entry.id === id ? [entry] : []));
-  const changes = ofAlert.map((entry) => recordedChange(entry, isQueried)).sort((a, b) => a.atMs - b.atMs);
-  return changes.filter(({ level }, index) => level !== changes[index - 1]?.level);
+  const noted = ofAlert.map((entry) => ({ change: recordedChange(entry, isQueried), notedMs: Date.parse(entry.time) }));
+  const ordered = noted.toReversed().toSorted((a, b) => a.change.atMs - b.change.atMs);
+  const distinct = ordered.filter(({ change }, index) => change.level !== ordered[index - 1]?.change.level);
+
+  return distinct.map(({ change, notedMs }, index) => {
+    // A clear has no data of its own, so its event has the time of the level that it ends.
+    const isClear = change.level === 'OK' && change.atMs === distinct[index - 1]?.change.atMs;
+    if (!isClear) return change;
+
+    const nextMs = distinct[index + 1]?.change.atMs ?? Infinity;
+    const clearedMs = Math.max(change.atMs, notedMs);
+    return { ...change, atMs: Math.min(clearedMs, nextMs) };
+  });
 }
 
 /** A query's event has the start of its period as its time, but pages when the query runs. */
