@@ -178,16 +178,26 @@ const telling: readonly Fate[] = [
   'unneeded',
 ];
 
-/** A record that is being retried speaks first, unless its receiver has already accepted one of its twins. */
+/**
+ * A record that is being retried speaks first, unless its receiver has already accepted one of its twins. Likewise, a
+ * record that a handler has given up speaks last once that handler has accepted a twin, as after *Send again*.
+ */
 function speakerOf(twins: readonly AlertRecord[]): AlertRecord | undefined {
   if (twins.length === 1) return twins[0];
   const accepted = twins.flatMap(handlerResults).flatMap(({ handler, state }) => (state === 'accepted' ? handler : []));
-  const isOwed = (alert: AlertRecord): boolean =>
-    isRetried(alert) &&
+  const isLacking = (alert: AlertRecord, wanted: HandlerResult['state']): boolean =>
     handlerResults(alert).some(
-      ({ handler, state }) => state === 'retrying' && (alert.inline || !accepted.includes(handler)),
+      ({ handler, state }) => state === wanted && (alert.inline || !accepted.includes(handler)),
     );
-  const place = (alert: AlertRecord): number => (isOwed(alert) ? -1 : telling.indexOf(fateOf(alert)));
+
+  const place = (alert: AlertRecord): number => {
+    if (isRetried(alert) && isLacking(alert, 'retrying')) return -1;
+
+    const fate = fateOf(alert);
+    const hasGivenUp = handlerResults(alert).some(({ state }) => state === 'given-up');
+    const isMadeGood = fate === 'partial' && hasGivenUp && !isLacking(alert, 'given-up');
+    return isMadeGood ? telling.length : telling.indexOf(fate);
+  };
   return twins.toSorted((a, b) => place(a) - place(b))[0];
 }
 
