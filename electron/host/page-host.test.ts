@@ -4,6 +4,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ok } from '../../member/base/result.ts';
 import { up } from '../command/up-command.ts';
+import { ConnectionRegistry } from '../connections/connection-registry.ts';
+import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
+import { windowLink } from '../contract/bridge.ts';
+import { channelText } from '../contract/channels.ts';
+import { encode } from '../contract/codec.ts';
+import { aConnection } from '../contract/testing/states.ts';
 import { shellWord } from '../contract/shell-word.ts';
 import { rememberLab } from '../lab/storage/lab-files.ts';
 import type { Programs } from '../system/programs.ts';
@@ -68,4 +74,27 @@ test('up says what to do about a lab that is already running', async () => {
     ),
   ]);
   expect(said[0]).toContain(`down --dir ${shellWord(dir)}`);
+});
+
+test('an open connection that reaches no member takes the settings that a command has saved since', async () => {
+  const secrets = memorySecrets();
+  const book = await ConnectionRegistry.open(join(home, 'connections.json'), secrets);
+  const settings = aConnection({ name: 'prod', urls: ['http://127.0.0.1:1'] });
+  await book.save(settings, {});
+  const host = await PageHost.open({ kind: 'browser', programs, secrets, newLink: () => null, onTrouble: vi.fn() });
+
+  const sent = [];
+  const page = host.value.connect((text) => sent.push(text), vi.fn());
+  const follow = (cluster, stream) =>
+    page.receive(channelText(cluster, encode({ kind: 'subscribe', id: 1, stream, parameter: null })));
+  follow('prod', 'state');
+  follow(windowLink, 'clusters');
+  await expect.poll(() => sent.some((text) => text.includes('"clusters"'))).toBe(true);
+  expect(sent).not.toContain(channelText('prod', null));
+
+  await book.save({ ...settings, skipVerify: true }, {}, 'prod');
+  await expect.poll(() => sent, { timeout: 5_000 }).toContain(channelText('prod', null));
+
+  page.close();
+  await host.value.close();
 });

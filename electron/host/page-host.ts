@@ -9,7 +9,7 @@ import { ok, type Result } from '../../member/base/result.ts';
 import { windowLink } from '../contract/bridge.ts';
 import type { WindowCalls } from '../contract/requests.ts';
 import type { ConnectionSettings } from '../contract/connections.ts';
-import type { ClusterSummary, HostState } from '../contract/state.ts';
+import type { ClusterList, ClusterSummary, HostState } from '../contract/state.ts';
 import { labHome } from '../system/lab-home.ts';
 import { defaultFolder, newFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
 import type { Programs } from '../system/programs.ts';
@@ -230,16 +230,31 @@ export class PageHost implements WireServer {
     return [...(trouble === null ? [] : [leftAlone(trouble)]), ...plans, ...this.damagedAtStart];
   }
 
+  /**
+   * `kapacitor-lab setup` may save a new authority while a connection is open. One that reaches no member then takes the
+   * saved settings. One that works is left alone, because that would end its terminals.
+   */
+  private renewOutdated(): void {
+    for (const [name, { settings, store, isRollingOut }] of this.connections) {
+      const isInUse = isRollingOut || store.state.members.some(({ process }) => process === 'running');
+      if (!isInUse && this.book.isOutdated(settings)) this.connectionsChanged([name]);
+    }
+  }
+
+  private async clusterList(): Promise<ClusterList> {
+    const labs = await listClusters(this.home, this.gateways);
+    const connections = this.book.all.map((settings) =>
+      connectionSummary(settings, this.connections.get(settings.name)),
+    );
+    const first = this.gateways[0]?.folder.name ?? '';
+    return { first, clusters: [...labs, ...connections], film: this.film, damaged: await this.listDamaged() };
+  }
+
   private windowHost(): ReturnType<typeof serveContract> {
-    const clusters = new ClusterListWatch(async () => ({
-      first: this.gateways[0]?.folder.name ?? '',
-      clusters: [
-        ...(await listClusters(this.home, this.gateways)),
-        ...this.book.all.map((settings) => connectionSummary(settings, this.connections.get(settings.name))),
-      ],
-      film: this.film,
-      damaged: await this.listDamaged(),
-    }));
+    const clusters = new ClusterListWatch(() => {
+      this.renewOutdated();
+      return this.clusterList();
+    });
     const calls: WindowCalls = {
       ...settingsCalls(join(this.home, 'settings.json')),
       ...draftCalls(join(this.home, 'drafts.json')),

@@ -150,6 +150,11 @@ export class ConnectionGateway implements WireServer {
     return this.rollouts.isBusy;
   }
 
+  /** The settings with which it was made. */
+  get settings(): ConnectionSettings {
+    return this.options.settings;
+  }
+
   connect(send: (text: string) => void, hangUp: () => void): WireConnection {
     if (this.pages.size === 0) void this.open();
     this.pages.add(hangUp);
