@@ -22,7 +22,10 @@ async function openSite(count = 3, sharesTasks = true) {
 }
 
 /** A firing rule moves from the topic `ops` to `night` or into its script, and its old alert is cleared. */
-async function move(handlers, { route = 'direct', count = 3, alsoCleared = [], isOlder = false } = {}) {
+async function move(
+  handlers,
+  { route = 'direct', count = 3, alsoCleared = [], isOlder = false, pager = 'accepts' } = {},
+) {
   const { site, send } = await openSite(count);
   for (const [topic, handler] of handlers) await send(createHandler(topic, handler));
   await send(createTask(taskOf(first, { route: 'direct' })));
@@ -33,6 +36,7 @@ async function move(handlers, { route = 'direct', count = 3, alsoCleared = [], i
   await site.pass(10_000);
   for (const topic of ['ops', ...alsoCleared]) await send(clearEvent(topic, id));
   await site.pass(2_000);
+  site.pager = pager;
 
   // An older member refuses to send again through `publish`, as it does for a handler that doesn't exist.
   const asOlder = (request) =>
@@ -60,6 +64,18 @@ test('a moved alert goes again to the handler in its script', async () => {
 
   expect(failures).toEqual([]);
   expect(levelsAt(site, 'first').slice(-2)).toEqual(['OK', 'CRITICAL']);
+});
+
+test.for([
+  ['refuses', 1, 'the receiver of first has not accepted job:steady'],
+  ['refuses', 3, 'the receiver of first has not accepted job:steady'],
+  ['is down', 3, 'the handler first is still trying to send'],
+])('a repeat fails if the pager %s (%i members)', async ([pager, count, failure]) => {
+  const handlers = ['ops', 'night'].map((topic) => [topic, post('first')]);
+  const { site, failures } = await move(handlers, { pager, count });
+
+  expect(levelsAt(site, 'first').at(-1)).toBe('OK');
+  expect(failures).toEqual([failure]);
 });
 
 const behindPublish = [

@@ -16,7 +16,7 @@ import { operands } from '../../contract/kapacitor-command.ts';
 import { wiringFor } from '../routes/outlines.ts';
 import { fetchLastChanges } from '../server/last-changes.ts';
 import { failureCause } from '../server/read-failure.ts';
-import type { Clock } from './undelivered.ts';
+import { awaitDelivery, type Clock, type Undelivered } from './undelivered.ts';
 
 interface AlertName {
   readonly topic: string;
@@ -64,10 +64,46 @@ export async function resendMoved(
     open = open.filter(({ failures, isOnItsWay }) => failures.length > 0 || isOnItsWay);
   }
 
+  const queued = resends.filter(({ sentTo }) => sentTo.size > 0);
+  const unaccepted = await findUnaccepted(apis, queued, clock);
   return {
-    sent: resends.filter(({ sentTo }) => sentTo.size > 0).map(({ alert }) => alert),
-    failures: [...new Set([...unread, ...open.flatMap(({ failures }) => failures)])],
+    sent: queued.map(({ alert }) => alert),
+    failures: [...new Set([...unread, ...open.flatMap(({ failures }) => failures), ...unaccepted])],
   };
+}
+
+/** A member answers as soon as it has queued a repeat. This waits for the receivers, and names those that lack theirs. */
+async function findUnaccepted(apis: readonly ApiClient[], queued: readonly Resend[], clock: Clock): Promise<string[]> {
+  const members = apis.map((api) => ({ api, handlers: [] }));
+  const clearedTopics = new Set(queued.map(({ alert }) => alert.topic));
+  const question = { leaving: [], clearedTopics, outlets: [], whyNeeded: () => null };
+  const delivery = await awaitDelivery(members, question, clock);
+  if (!delivery.ok) return [delivery.error];
+
+  const waiting = delivery.value === 'hidden' ? [] : delivery.value.filter(({ state }) => state === 'waiting');
+  const failures: string[] = [];
+  for (const resend of queued) failures.push(...findWaiting(resend, waiting), ...(await findRefusals(resend)));
+  return failures;
+}
+
+function findWaiting({ alert, sentTo }: Resend, waiting: readonly Undelivered[]): string[] {
+  return waiting
+    .filter(({ topic, handler }) => topic === alert.topic && sentTo.has(handler))
+    .map(({ handler }) => `the handler ${handler} is still trying to send`);
+}
+
+async function findRefusals({ api, alert, sentTo }: Resend): Promise<string[]> {
+  const changes = await fetchLastChanges(api, { topic: alert.topic, id: alert.id });
+  if (!changes.ok) return [failureCause(changes.error)];
+
+  return [...sentTo]
+    .filter((handler) => changes.value.some(({ handlers }) => hasFailedLast(handlers, handler)))
+    .map((handler) => `the receiver of ${handler} has not accepted ${alert.id}`);
+}
+
+function hasFailedLast(results: readonly HandlerResult[], handler: string): boolean {
+  const outcome = results.findLast((result) => result.handler === handler)?.outcome;
+  return outcome === 'refused' || outcome === 'given-up';
 }
 
 async function findResends(apis: readonly ApiClient[], cleared: readonly AlertName[], tasks: ReadonlySet<string>) {
