@@ -127,7 +127,7 @@ test('an admin changes a key, users and members, and connects again while the fi
   await members[0].stop();
   // The tests have no key store, so the password is gone too.
   const { page } = await fresh(app.home);
-  await expect(page.getByText('prod has refused the login of operator.').first()).toBeVisible();
+  await expect(page.getByText('prod needs the password of operator.').first()).toBeVisible();
   await press(page, 'Enter the password');
   await page.getByLabel('Password', { exact: true }).fill(login.password);
   for (const button of ['Next', 'Save']) await press(page, button);

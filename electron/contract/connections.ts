@@ -104,6 +104,8 @@ export const probeReport = z.object({
   cause: z.string().nullable(),
   /** The version that the member reports. Null if the member was not reached. */
   version: z.string().nullable(),
+  /** True if the login needs a password or token, and the probe had none. */
+  lacksSecret: z.literal(true).exactOptional(),
 });
 
 /** One definition in a cluster. A handler is identified by its topic as well as its ID. */

@@ -87,7 +87,10 @@ export async function probe(options: ProbeOptions): Promise<ProbeReport> {
     failure === null || failed === undefined
       ? null
       : explainFailure(failed.id, failure, { host, port: portNumber, protocol });
-  return { url, at: Date.now(), steps, cause, version };
+
+  const { login } = options.settings;
+  const lacksSecret = login !== 'none' && typeof options.secrets[login] !== 'string';
+  return { url, at: Date.now(), steps, cause, version, ...(lacksSecret && { lacksSecret }) };
 }
 
 async function openSocket(runner: ProbeSteps, options: ProbeOptions, host: string, port: number): Promise<Socket> {

@@ -67,7 +67,7 @@ function textOf(
   );
   return {
     started: `${name} started, with release ${release}.`,
-    restarted: `${name} started after a crash, with release ${release}.`,
+    restarted: `${name} started after a crash or a restore, with release ${release}.`,
     stopped: `${name} was stopped.`,
     died: `${name} was declared dead by ${who}.`,
     returned: `${name} was reachable again.`,

@@ -54,6 +54,9 @@ export function isLoginRefused({ connection, members }: HostState): boolean {
 function refusalText({ connection, lab: { plan } }: HostState): string {
   const { login, user } = connection?.settings ?? {};
   if (login === 'none') return `${plan.name} needs a login.`;
+
+  const lacksSecret = connection?.reach.some(({ report }) => report?.lacksSecret) === true;
+  if (lacksSecret) return `${plan.name} needs ${login === 'token' ? 'a token' : `the password of ${user}`}.`;
   return `${plan.name} has refused ${login === 'token' ? 'the token' : `the login of ${user}`}.`;
 }
 
