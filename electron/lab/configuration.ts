@@ -105,9 +105,11 @@ export async function applyConfig(
 
   const process = context.supervisor.info(name)?.state;
   const isUp = process === 'running' || process === 'frozen';
-  const isUnchanged = running.startedWith.get(name)?.file === text;
+  const needsRestart = isUp && running.startedWith.get(name)?.file !== text;
+  // The observers are noted only once, because after a failed restart nobody may see the member as alive.
   const observers = observersOf(context, name);
-  const started = isUp && !isUnchanged ? await restart(running, name, observers) : ok(undefined);
+
+  const started = needsRestart ? await restart(running, name, observers) : ok(undefined);
   if (started.ok) {
     await copySettingsToPlan(context);
     return ok({ isRunning: isUp });
@@ -151,11 +153,9 @@ function hasRejoined(context: LabContext, name: string, observers: readonly stri
   return observers.every((observer) => {
     const other = memberState(context, observer);
     if (other?.process !== 'running') return true;
-    return (
-      (member?.seenAt ?? 0) >= restartedAt &&
-      listsAsAlive(member?.views ?? [], observer) &&
-      listsAsAlive(other.views, name)
-    );
+
+    const hasReportedSinceRestart = member !== undefined && (member.seenAt ?? 0) >= restartedAt;
+    return hasReportedSinceRestart && listsAsAlive(member.views, observer) && listsAsAlive(other.views, name);
   });
 }
 
@@ -170,7 +170,7 @@ function listsAsAlive(views: readonly { readonly member: string; readonly status
 async function copySettingsToPlan(context: LabContext): Promise<void> {
   const { plan } = context;
   const ownerSettings = [];
-  const sharing = new Set<boolean>();
+  const sharingSettings: boolean[] = [];
 
   for (const member of plan.members) {
     const file = await readMemberConfig(plan, member.name);
@@ -178,22 +178,26 @@ async function copySettingsToPlan(context: LabContext): Promise<void> {
     if (memberSettings === null) return;
 
     ownerSettings.push(memberSettings);
-    sharing.add(hasSharedTasks(file ?? ''));
+    sharingSettings.push(hasSharedTasks(file ?? ''));
   }
 
-  const [first] = ownerSettings;
-  const agreeOnOwners = ownerSettings.every((other) => isDeepStrictEqual(other, first));
-  const agreeOnSharing = sharing.size === 1;
-  const [sharesTasks = false] = sharing;
+  const agreedOwners = agreedValue(ownerSettings);
+  const agreedSharing = agreedValue(sharingSettings);
+  const settings = agreedSharing === undefined ? plan.settings : withTaskSharing(plan.settings, agreedSharing);
 
-  const settings = agreeOnSharing ? withTaskSharing(plan.settings, sharesTasks) : plan.settings;
-  const next = planSchema.safeParse({ ...plan, ...(agreeOnOwners && first), settings });
+  const next = planSchema.safeParse({ ...plan, ...agreedOwners, settings });
   const hasChanged = next.success && JSON.stringify(next.data) !== JSON.stringify(plan);
   if (!hasChanged) return;
 
   context.plan = next.data;
   await savePlan(next.data);
   showPlan(context);
+}
+
+/** Undefined if the values differ. */
+function agreedValue<T>(values: readonly T[]): T | undefined {
+  const [first] = values;
+  return values.every((value) => isDeepStrictEqual(value, first)) ? first : undefined;
 }
 
 function memberNamed(plan: Plan, name: string): Result<PlannedMember, LabError> {

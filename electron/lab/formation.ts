@@ -33,7 +33,7 @@ export async function formCluster({ context, watch, onJoined }: Formation): Prom
   const joined = await joinMembers(context, members, onJoined);
   if (!joined.ok) return joined;
 
-  // The first reading may have begun before the last member joined.
+  // The cluster is read twice, because the first call may get a reading that began before the last member joined.
   await watch.readNow();
   await watch.readNow();
 
@@ -75,8 +75,10 @@ async function chooseAdder(
   founder: PlannedMember | undefined,
 ): Promise<PlannedMember | undefined> {
   const { id, clusterId } = memberState(context, member.name) ?? {};
+  // The peer is the first member of this member's own cluster, and may be the member itself.
   const peer = inCluster.find(({ name }) => memberState(context, name)?.clusterId === clusterId);
-  if (peer === undefined) {
+  const isInNoCluster = peer === undefined;
+  if (isInNoCluster) {
     const userJoinsMembers = context.plan.isUnjoined === true;
     const wasJoinedBefore = member.joinedAs === id;
     return userJoinsMembers || wasJoinedBefore ? undefined : founder;
@@ -102,6 +104,7 @@ export async function addToCluster(
   return ok(undefined);
 }
 
+/** Notes in the plan that these members have joined, so that no later start adds one that the user has removed. */
 async function saveJoined(context: LabContext, joined: readonly PlannedMember[]): Promise<void> {
   const members = context.plan.members.map((member) =>
     joined.some(({ name }) => name === member.name)

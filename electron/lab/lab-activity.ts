@@ -12,8 +12,9 @@ import type { LabCore } from './lab-core.ts';
 
 export class LabActivity {
   private readonly lab: LabCore;
+  /** Those who follow the journal and the logs. It is public, because a film adds its own listeners. */
   readonly listeners: FilmListeners = { journal: new Set(), log: new Set() };
-  private readonly noticeListeners = new Set<(noticed: readonly Noticed[]) => void>();
+  private readonly observationListeners = new Set<(noticed: readonly Noticed[]) => void>();
   private readonly deliveryListeners = new Set<(delivery: InboxDelivery) => void>();
 
   constructor(lab: LabCore) {
@@ -33,9 +34,11 @@ export class LabActivity {
   /** Follows one member's log, or all members' logs with `*`. Begins with the recent lines, oldest first. */
   followLog(member: string, listener: (line: LogLine) => void): () => void {
     const wants = (name: string): boolean => member === '*' || member === name;
+
     const names = [...this.lab.plan.members.map(({ name }) => name), 'influxd'].filter(wants);
     const recent = names.flatMap((name) => this.recentLog(name).map((line) => logLine(name, line)));
     for (const line of recent.sort((a, b) => a.at - b.at)) listener(line);
+
     const filtered = (line: LogLine): void => {
       if (wants(line.member)) listener(line);
     };
@@ -44,8 +47,8 @@ export class LabActivity {
   }
 
   followObservations(listener: (noticed: readonly Noticed[]) => void): () => void {
-    this.noticeListeners.add(listener);
-    return () => this.noticeListeners.delete(listener);
+    this.observationListeners.add(listener);
+    return () => this.observationListeners.delete(listener);
   }
 
   /** Follows the alerts that the inbox accepts. */
@@ -68,7 +71,7 @@ export class LabActivity {
   }
 
   noticed(noticed: readonly Noticed[]): void {
-    for (const listener of this.noticeListeners) listener(noticed);
+    for (const listener of this.observationListeners) listener(noticed);
   }
 
   delivered(delivery: InboxDelivery): void {

@@ -13,7 +13,9 @@ import type { LabCore } from './lab-core.ts';
 import { SerialQueue } from './serial-queue.ts';
 
 type OwnerSettings = RequestInput<'config.owners'>;
-type OwnerSetting = 'redundancy' | 'delayPerMemberMs';
+
+const settingNames = ['redundancy', 'delayPerMemberMs'] as const;
+type SettingName = (typeof settingNames)[number];
 
 export class LabConfig {
   private readonly lab: LabCore;
@@ -26,11 +28,11 @@ export class LabConfig {
 
   /** Saves these settings and restarts the running members. Members that are down apply them when they next start. */
   setOwners(wanted: OwnerSettings): Promise<Result<void, LabError>> {
-    return this.changes.run(() => this.restartWith(wanted));
+    return this.changes.run(() => this.applyOwners(wanted));
   }
 
-  private async restartWith(wanted: OwnerSettings): Promise<Result<void, LabError>> {
-    const settings = (['redundancy', 'delayPerMemberMs'] as const).filter((setting) => setting in wanted);
+  private async applyOwners(wanted: OwnerSettings): Promise<Result<void, LabError>> {
+    const settings = settingNames.filter((setting) => setting in wanted);
     const isApplied = this.lab.isUp && settings.every((setting) => this.lab.plan[setting] === wanted[setting]);
 
     if (!isApplied) {
@@ -48,9 +50,10 @@ export class LabConfig {
   }
 
   /** While the members' settings differ, the largest applies (rule D6). Names the member that overrules `wanted`. */
-  private overruledText(setting: OwnerSetting, wanted: number | undefined): string | null {
-    const { members, lab } = this.lab.store.state;
-    const inForce = lab.plan[setting];
+  private overruledText(setting: SettingName, wanted: number | undefined): string | null {
+    // The state has the values that are in force, whereas `this.lab.plan` has those that the user has chosen.
+    const { members, lab: labState } = this.lab.store.state;
+    const inForce = labState.plan[setting];
     if (inForce === wanted) return null;
 
     const startedWith = this.lab.running?.context.settings;
@@ -110,6 +113,6 @@ export class LabConfig {
   }
 }
 
-function optionText(setting: OwnerSetting, value: number | undefined): string {
+function optionText(setting: SettingName, value: number | undefined): string {
   return setting === 'redundancy' ? `redundancy ${value}` : `delay-per-member ${value}ms`;
 }

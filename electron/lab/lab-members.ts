@@ -13,6 +13,11 @@ import { memberState } from '../watch/member-state.ts';
 import type { LabCore } from './lab-core.ts';
 import { SerialQueue } from './serial-queue.ts';
 
+function errorInAnswer(answer: HttpAnswer): string | null {
+  const read = jsonOf(answer);
+  return read.ok ? null : read.error;
+}
+
 export class LabMembers {
   private readonly lab: LabCore;
   private readonly additions = new SerialQueue();
@@ -26,7 +31,10 @@ export class LabMembers {
     return this.additions.run(() => this.addNextMember(setup));
   }
 
-  /** Adds a member with what the others agree on. Lessons and exercises teach what a new member lacks, so not there. */
+  /**
+   * Adds a member, and gives it the tasks and services that the others agree on. In a lesson or an exercise nothing is
+   * copied, because they teach what a new member lacks.
+   */
   async addLikeOthers(): Promise<Result<{ name: string; differing: string[] }, LabError>> {
     const { running, store } = this.lab;
     const { scenario, exercise, lab } = store.state;
@@ -74,9 +82,6 @@ export class LabMembers {
       const sent = await endpointOf(plan, member).request(path, { ...call, timeoutMs: 30_000 });
       return sent.ok ? sent : failure('unreachable', sent.error);
     };
-    return this.lab.act(command, send, (answer) => {
-      const read = jsonOf(answer);
-      return read.ok ? null : read.error;
-    });
+    return this.lab.act(command, send, errorInAnswer);
   }
 }

@@ -41,6 +41,7 @@ import { readProjectRecord } from './project/project-record.ts';
 
 interface Prepared extends Omit<CheckedRollout, 'alerts' | 'routes'>, Pick<RolloutOptions, 'alerts' | 'routes'> {
   readonly project?: ProjectReview;
+  /** Saves what the rollout has done, once it is over. */
   readonly record: RolloutOptions['record'];
   /** The lines that name the files of a project that were left out. */
   readonly ignored?: readonly string[];
@@ -70,13 +71,13 @@ export async function prepareRollout(
   if (dir !== null) return prepareProject(source, reached, { dir, isTrusted });
   if (source.order.environment !== undefined) return err(`${lab.name} follows no folder, so it has no environments`);
 
-  const record = await readCopy(lab.dir, connection);
-  if (!record.ok) return record;
+  const copy = await readCopy(lab.dir, connection);
+  if (!copy.ok) return copy;
 
-  const inLab = await fetchLabDefinitions(source, record.value);
+  const inLab = await fetchLabDefinitions(source, copy.value);
   if (!inLab.ok) return inLab;
 
-  const { copied, logins } = record.value;
+  const { copied, logins } = copy.value;
   return compareWithMembers(source, reached, {
     changesFor: (members) => mergeLabChanges({ copied: groupDefinitions(copied), lab: inLab.value, members, logins }),
     async record(done, members) {
@@ -100,10 +101,12 @@ async function prepareProject(
   const { version, environments } = read.value;
   // The command keeps the behaviour that it had for projects of version 1.
   const isOldRollout = isCommand && version === 1;
-  const check = await fetchCheckTarget(source.isCluster && reached.length > 1, reached);
+
+  const isClusterOfSeveral = source.isCluster && reached.length > 1;
+  const check = await fetchCheckTarget(isClusterOfSeveral, reached);
   if (!check.ok) return check;
 
-  // A folder from anybody must not read this computer's variables.
+  // An untrusted folder must not read this computer's variables.
   const variables = isTrusted ? process.env : {};
   const request = isOldRollout ? { isFlat } : { variables, leavesUnset: true };
   const files = await readPlanSource({ dir, environment, prunes }, { ...request, check: check.value }, programs);
@@ -181,6 +184,7 @@ export async function prepareUndo(
   });
 }
 
+/** What differs between a rollout and its undoing. */
 interface Direction {
   readonly changesFor: (members: readonly FetchedMember[]) => readonly Change[];
   readonly record: (done: readonly Change[], members: readonly FetchedMember[]) => Promise<Result<void, string>>;
@@ -200,17 +204,19 @@ async function compareWithMembers(
 
 async function fetchLabDefinitions(
   { lab, programs, work }: Source,
-  record: CopyRecord,
+  copy: CopyRecord,
 ): Promise<Result<Definitions, string>> {
   const plan = await readPlan(lab.dir);
   if (!plan.ok) return plan;
 
-  const definitions = plan.value && (await readAnyMember(plan.value, lab.name, work));
-  if (plan.value === null || definitions === null)
-    return err(`start ${lab.name} first, because the changes are read from its members`);
+  const notRunning = err(`start ${lab.name} first, because the changes are read from its members`);
+  if (plan.value === null) return notRunning;
+
+  const definitions = await readAnyMember(plan.value, lab.name, work);
+  if (definitions === null) return notRunning;
 
   const samples = await readSamples(programs.resources, inboxUrl(plan.value));
-  return ok(withoutLabsOwn(withoutShortTimes(definitions), record, samples));
+  return ok(withoutLabsOwn(withoutShortTimes(definitions), copy, samples));
 }
 
 /** The definitions of the first member that answers, or null if none does. */
@@ -233,16 +239,16 @@ async function readAnyMember(plan: Plan, name: string, work: LongWork | undefine
 export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
   const kept = flattenDefinitions(lab).flatMap((definition) => {
     const name = nameOfDefinition(definition);
-    const before = findDefinition(copied, name);
-    const handler = samples.handlers.find(({ id, topic }) => id === name.id && topic === name.topic);
+    const asCopied = findDefinition(copied, name);
+    const sampleHandler = samples.handlers.find(({ id, topic }) => id === name.id && topic === name.topic);
 
     // At startup, the lab may change its sample handler to post to the lab's inbox. That does not count as a change by
     // the user.
-    const hasSampleOptions = 'options' in definition && isDeepStrictEqual(definition.options, handler?.options);
-    if (before !== null) return [hasSampleOptions ? before : definition];
+    const hasSampleOptions = 'options' in definition && isDeepStrictEqual(definition.options, sampleHandler?.options);
+    if (asCopied !== null) return [hasSampleOptions ? asCopied : definition];
 
-    const isSample =
-      handler !== undefined || (isTask(definition) && samples.tasks.some(({ id }) => id === definition.id));
+    const isSampleTask = isTask(definition) && samples.tasks.some(({ id }) => id === definition.id);
+    const isSample = sampleHandler !== undefined || isSampleTask;
     const isUnrelated = isSameDefinition(findDefinition(unrelated, name), redactDefinition(definition));
     return isSample || isUnrelated ? [] : [definition];
   });

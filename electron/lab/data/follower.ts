@@ -32,7 +32,10 @@ const settleMs = 30_000;
 const retryMs = 10_000;
 const maxFailures = 3;
 
-/** The points that are due from `nowMs` on, as far as InfluxDB has them all. */
+/**
+ * The period to read at `nowMs`. The lab plays each point `followDelayMs` late, so the period begins with the point
+ * that is due now. It ends where InfluxDB may still lack points.
+ */
 export const rangeAt = (nowMs: number) => ({ fromMs: nowMs - followDelayMs, toMs: nowMs - settleMs });
 
 export class Follower {
@@ -44,7 +47,9 @@ export class Follower {
   /** The points that have been read and are not due yet, oldest first. */
   #waiting: readonly FollowedSecond[] = [];
   #timer: NodeJS.Timeout | undefined;
-  #nextReadAt = Infinity;
+  /** Null while a read is under way. */
+  #nextReadAt: number | null = null;
+  /** The errors of the reads since the last round that has succeeded. */
   #failures: readonly string[] = [];
 
   constructor(options: FollowerOptions) {
@@ -63,7 +68,7 @@ export class Follower {
     this.#stopper.abort();
     clearTimeout(this.#timer);
     this.#waiting = [];
-    this.#show(why);
+    this.#show({ ended: why });
   }
 
   #tick(): void {
@@ -74,7 +79,9 @@ export class Follower {
     const due = this.#waiting.filter(({ second }) => second * 1_000 <= now);
     this.#waiting = this.#waiting.slice(due.length);
     if (due.length > 0) this.#options.play(due);
-    if (now >= this.#nextReadAt) void this.#readAgain();
+
+    const isReadDue = this.#nextReadAt !== null && now >= this.#nextReadAt;
+    if (isReadDue) void this.#readAgain();
     this.#timer = setTimeout(() => this.#tick(), 1_000 - (Date.now() % 1_000));
   }
 
@@ -84,7 +91,7 @@ export class Follower {
 
     this.#failures = [...this.#failures, read.error];
     this.#nextReadAt = Date.now() + retryMs;
-    if (this.#failures.length < maxFailures) this.#show(null);
+    if (this.#failures.length < maxFailures) this.#show({ ended: null });
     else this.end('Reading has failed three times in a row.');
   }
 
@@ -96,7 +103,7 @@ export class Follower {
     const { fromMs: dueMs, toMs } = rangeAt(now);
     // After the computer has slept, the missed time is not made up for.
     const fromMs = Math.max(dueMs, last?.toMs ?? dueMs);
-    this.#nextReadAt = Infinity;
+    this.#nextReadAt = null;
     const round = await this.#options.read(
       { step: last === null ? 'first' : 'next', fromMs, toMs, leftOut: last?.leftOut ?? [] },
       signal,
@@ -112,14 +119,15 @@ export class Follower {
     this.#last = { cost, read, leftOut, toMs };
     this.#nextReadAt = now + readIntervalMs;
     this.#failures = [];
-    this.#show(null);
+    this.#show({ ended: null });
     return ok(cost);
   }
 
   /** A measurement lacks earlier points if it is left out, or if this round doesn't continue the last one's. */
   #reportGaps({ read, leftOut }: FollowedRound, fromMs: number, toMs: number): void {
     const last = this.#last;
-    const continued = new Set(last?.toMs === fromMs ? last.read.map(measurementKey) : []);
+    const continuesLastRound = last !== null && last.toMs === fromMs;
+    const continued = new Set(continuesLastRound ? last.read.map(measurementKey) : []);
 
     for (const measurement of read) {
       if (!continued.has(measurementKey(measurement))) this.#options.lacks([measurement], measurement.fromMs);
@@ -127,7 +135,7 @@ export class Follower {
     if (leftOut.length > 0) this.#options.lacks(leftOut, toMs + followDelayMs);
   }
 
-  #show(ended: string | null): void {
+  #show({ ended }: Pick<Following, 'ended'>): void {
     if (this.#last !== null)
       this.#options.show({ until: this.#until, cost: this.#last.cost, failure: this.#failures.at(-1) ?? null, ended });
   }

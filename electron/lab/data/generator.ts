@@ -21,20 +21,22 @@ import { SeriesPlayer } from './series-player.ts';
 
 export interface GeneratorOptions {
   readonly play: (write: RecentWrite) => Outcomes;
-  /** While this is true, only the user's series are written, even during a pause. */
+  /** While this is true, the sample hosts write nothing, and a pause doesn't stop the user's series. */
   readonly areHostsOff: () => boolean;
   /** Called once a second with the time and the number of points. */
   readonly onSecond: (at: number, points: number) => void;
 }
 
 const countedSeconds = 60;
+/** How many periods of writing the chart keeps. */
+const keptPeriods = 20;
 
 type Write = RecentWrite & { readonly points: number };
 
 export class Generator {
   readonly series = new SeriesPlayer();
   private readonly options: GeneratorOptions;
-  /** Empty until `addHosts`. */
+  /** Each sample host's incidents, by its name. Empty until `addHosts` turns the sample data on. */
   private readonly incidents = new Map<string, readonly IncidentSpan[]>();
   /** For each receiver, the number of points that it has accepted in each recent second. */
   private readonly accepted = new Map<string, Map<number, number>>();
@@ -97,7 +99,7 @@ export class Generator {
     const wasPaused = last.until !== null;
     if (wasPaused === isPaused) return;
 
-    if (isPaused) this.writing = [...this.writing.slice(-20, -1), { ...last, until: this.nextSecond }];
+    if (isPaused) this.writing = [...this.writing.slice(-keptPeriods, -1), { ...last, until: this.nextSecond }];
     else this.writing = [...this.writing, { from: this.nextSecond, until: null }];
   }
 
@@ -129,19 +131,19 @@ export class Generator {
    * Schedules a write at the start of each wall-clock second, so that the `window` nodes on all members are aligned.
    */
   private schedule(): void {
-    this.timer = setTimeout(
-      () => {
-        const second = Math.floor(Date.now() / 1_000);
-        // If the timer fires slightly early, the clock still shows the second that was just written. Don't write it
-        // twice.
-        if (second > this.lastSecond) {
-          this.lastSecond = second;
-          this.write(second);
-        }
-        this.schedule();
-      },
-      1_000 - (Date.now() % 1_000),
-    );
+    const untilNextSecondMs = 1_000 - (Date.now() % 1_000);
+    this.timer = setTimeout(() => this.tick(), untilNextSecondMs);
+  }
+
+  private tick(): void {
+    const second = Math.floor(Date.now() / 1_000);
+
+    // If the timer fires slightly early, the clock still shows the second that was just written. Don't write it twice.
+    if (second > this.lastSecond) {
+      this.lastSecond = second;
+      this.write(second);
+    }
+    this.schedule();
   }
 
   private sampleWrite(second: number): Write {
@@ -163,6 +165,8 @@ export class Generator {
 
   private send({ points, ...write }: Write, second: number): void {
     const outcomes = this.options.play(write);
+
+    // A receiver without an outcome gets no points any more, so its counts are no longer shown.
     for (const name of this.accepted.keys()) if (!outcomes.has(name)) this.accepted.delete(name);
 
     for (const [name, outcome] of outcomes) {
@@ -174,7 +178,9 @@ export class Generator {
 
   private count(receiver: string, second: number, points: number): void {
     const counts = this.accepted.get(receiver) ?? new Map<number, number>();
-    this.accepted.set(receiver, counts.set(second, (counts.get(second) ?? 0) + points));
+    counts.set(second, (counts.get(second) ?? 0) + points);
+    this.accepted.set(receiver, counts);
+
     for (const old of counts.keys()) if (old <= second - countedSeconds) counts.delete(old);
   }
 }

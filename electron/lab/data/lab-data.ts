@@ -132,7 +132,7 @@ export class LabData {
   private afterSecond(at: number, points: number): void {
     for (const name of this.generator?.series.finished ?? []) this.stopSeries(name);
 
-    // The state describes the lab's data source, which the user's series alone are not.
+    // A generator that writes only the user's series doesn't count as the lab's data source, which is updated below.
     if (this.generator?.hasHosts !== true) return;
 
     const { data: before } = this.context.store.state;
@@ -146,18 +146,22 @@ export class LabData {
 
   /** Begins a host's incident, or ends it with null. `note` says what the lab has changed so that its rule pages soon. */
   async incident(host: string, incident: Incident | null): Promise<Result<RequestOutput<'data.incident'>, LabError>> {
+    // This changes nothing. It refuses an impossible incident before any rule is prepared for it.
     const canBegin = this.changeSampleData(() => (hosts.includes(host) ? ok(undefined) : noHost(host)));
     if (!canBegin.ok) return canBegin;
 
-    const prepared = isIncidentRule(incident) ? await this.rules.prepare(incident) : null;
-    if (prepared?.ok === false) return failure('refused', prepared.error);
+    const prepared = isIncidentRule(incident) ? await this.rules.prepare(incident) : ok(null);
+    if (!prepared.ok) return failure('refused', prepared.error);
+    const rule = prepared.value;
 
-    // A deadman misses only the hosts that it has seen.
-    if (incident === 'host_silent' && prepared?.value.hasRestarted === true) await delay((inputSeconds + 1) * 1_000);
+    // A deadman notices the silence only of a host that it has seen, so a restarted one first gets a round of points.
+    if (incident === 'host_silent' && rule?.hasRestarted === true) await delay((inputSeconds + 1) * 1_000);
+
     const begun = this.changeSampleData((generator) =>
       generator.setIncident(host, incident) ? ok(undefined) : noHost(host),
     );
-    return begun.ok ? ok(prepared && { note: prepared.value.note }) : begun;
+    if (!begun.ok) return begun;
+    return ok(rule === null ? null : { note: rule.note });
   }
 
   /** Makes one host's sample data follow a pattern, such as a spike or a gap. Pass `all` to change every host. */

@@ -18,28 +18,31 @@ import {
 
 const gib = 1024 ** 3;
 
-/** A percentage over time, in the notation for described series. `scale` turns a percentage into a field's value. */
+/**
+ * Writes how a percentage moves over time, in the notation for described series, such as `38 to 46 over 7m`. `scale`
+ * turns each percentage into a field's value, so one curve can describe both `used` in bytes and `used_percent`.
+ */
 type Curve = (scale: (level: number) => string) => string;
 
-const steady =
-  (level: number): Curve =>
-  (scale) =>
-    scale(level);
-const wave =
-  (low: number, high: number): Curve =>
-  (scale) =>
-    `${scale(low)} to ${scale(high)} over 7m, to ${scale(low)} over 4m, repeat`;
+function steady(level: number): Curve {
+  return (scale) => scale(level);
+}
+
+function wave(low: number, high: number): Curve {
+  return (scale) => `${scale(low)} to ${scale(high)} over 7m, to ${scale(low)} over 4m, repeat`;
+}
 
 /** The fields of something that fills up. They agree with each other, because all follow one percentage. */
-function usage(percent: Curve, total: number, [used, free]: readonly [string, string], prefix = '') {
+function usage(percent: Curve, total: number, [usedField, freeField]: readonly [string, string], prefix = '') {
   return {
     [`${prefix}total`]: `${total}i`,
-    [used]: percent((level) => `${Math.round((total * level) / 100)}i`),
-    [free]: percent((level) => `${Math.round(total * (1 - level / 100))}i`),
+    [usedField]: percent((level) => `${Math.round((total * level) / 100)}i`),
+    [freeField]: percent((level) => `${Math.round(total * (1 - level / 100))}i`),
     [`${prefix}used_percent`]: percent(String),
   };
 }
 
+/** One series: its measurement with its tags, and the description of each field. */
 type Input = readonly [key: string, fields: Readonly<Record<string, string>>];
 
 function diskCurve(hostIndex: number, incident: Incident | null): Curve {
@@ -154,12 +157,15 @@ function seriesOf(host: string, incident: Incident | null): HostSeries {
   const cached = seriesCache.get(key);
   if (cached !== undefined) return cached;
 
-  const quiet = describedInputs(host, null);
+  const usualTexts = describedInputs(host, null);
   const texts = describedInputs(host, incident);
   const read = readSeries(texts.join('\n'));
   if (!read.ok) throw new Error(`the sample data of ${host} is wrong: ${problemText(read.error)}`);
 
-  const hostSeries = read.value.series.map((series, index) => ({ series, isChanged: texts[index] !== quiet[index] }));
+  const hostSeries = read.value.series.map((series, index) => ({
+    series,
+    isChanged: texts[index] !== usualTexts[index],
+  }));
   seriesCache.set(key, hostSeries);
   return hostSeries;
 }
@@ -173,21 +179,23 @@ export function sampleLines(
   start: number,
   incidents: ReadonlyMap<string, readonly IncidentSpan[]>,
 ): string {
-  const current = new Map<string, IncidentSpan['incident']>();
+  const incidentByHost = new Map<string, IncidentSpan['incident']>();
   const lines: string[] = [];
 
   for (const host of hosts) {
     const span = incidents.get(host)?.find((candidate) => isIn(candidate, second));
-    if (span !== undefined) current.set(host, span.incident);
+    if (span !== undefined) incidentByHost.set(host, span.incident);
     if (isSilent(span?.incident)) continue;
 
     for (const [index, { series, isChanged }] of seriesOf(host, span?.incident ?? null).entries()) {
-      if (index % inputSeconds !== second % inputSeconds) continue;
+      const hasTurn = index % inputSeconds === second % inputSeconds;
+      if (!hasTurn) continue;
 
+      // A series that the incident has changed begins anew with it. The others go on undisturbed.
       const since = isChanged ? (span?.from ?? start) : start;
       lines.push(lineAt(series, second - since, second));
     }
   }
 
-  return cpuLines(second, current) + lines.join('');
+  return cpuLines(second, incidentByHost) + lines.join('');
 }

@@ -17,9 +17,12 @@ export type AskStore = <Name extends keyof StoreCalls>(
 /** Without a limit, V8 lets dropped points pile up to several times the store's size. */
 const heapFlags = ['--max-old-space-size=640', '--max-semi-space-size=4'];
 
+const keptErrorLength = 500;
+
 export class StoreProcess {
   readonly #program: string;
   readonly #onTrouble: (message: string) => void;
+  /** The calls that have no answer yet, by their ID. */
   readonly #waiting = new Map<number, (answer: Result<never, string>) => void>();
   #lastId = 0;
   #child: ChildProcess | null = null;
@@ -64,22 +67,27 @@ export class StoreProcess {
     });
 
     let errorOutput = '';
-    child.stderr?.on('data', (chunk: Buffer) => (errorOutput = (errorOutput + chunk.toString()).slice(0, 500)));
+    child.stderr?.on('data', (chunk: Buffer) => {
+      errorOutput = (errorOutput + chunk.toString()).slice(0, keptErrorLength);
+    });
     child.on('message', ({ id, result }: { id: number; result: Result<never, string> }) => {
       this.#waiting.get(id)?.(result);
       this.#waiting.delete(id);
     });
 
     child.on('error', ({ message }) => (errorOutput ||= message));
-    child.on('close', () => {
-      const message = `the process that keeps the lab's points has ended. ${errorOutput}`.trim();
-      this.#child = null;
-      this.#hasLostPoints = true;
-
-      for (const resolve of this.#waiting.values()) resolve(err(message));
-      this.#waiting.clear();
-      if (!this.#isClosed) this.#onTrouble(message);
-    });
+    child.on('close', () => this.#afterExit(errorOutput));
     return child;
+  }
+
+  /** Fails the waiting calls. The next call starts a new process. */
+  #afterExit(errorOutput: string): void {
+    const message = `the process that keeps the lab's points has ended. ${errorOutput}`.trim();
+    this.#child = null;
+    this.#hasLostPoints = true;
+
+    for (const resolve of this.#waiting.values()) resolve(err(message));
+    this.#waiting.clear();
+    if (!this.#isClosed) this.#onTrouble(message);
   }
 }

@@ -6,7 +6,7 @@
  * lines. One that is abandoned later is remembered, and its lines are cut from the start of the resend.
  */
 
-/** Only the write whose turn it is can be abandoned, so this lasts for as many freezes. */
+/** How many abandoned writes are remembered. Each freeze adds only one, because the others wait behind it. */
 const mostRemembered = 10;
 const newline = 0x0a;
 
@@ -19,8 +19,8 @@ export interface TelegrafWrite {
 }
 
 export class TelegrafWrites {
-  /** Resolves when the last write in line has had its turn. */
-  #lastTurn: Promise<unknown> = Promise.resolve();
+  /** Resolves when every write so far has been passed on or left out. */
+  #allFinished: Promise<unknown> = Promise.resolve();
   /** The writes that a receiver has taken after Telegraf had hung up, oldest first. */
   #abandoned: readonly TelegrafWrite[] = [];
 
@@ -29,13 +29,14 @@ export class TelegrafWrites {
     write: TelegrafWrite,
     pass: (lines: Buffer) => Promise<Outcome>,
   ): Promise<Outcome | undefined> {
-    const earlierTurn = this.#lastTurn;
-    const turn = settledOrAborted(earlierTurn, write.signal).then(() =>
+    const earlierFinished = this.#allFinished;
+    const outcome = settledOrAborted(earlierFinished, write.signal).then(() =>
       write.signal.aborted ? undefined : this.#passNewLines(write, pass),
     );
 
-    this.#lastTurn = Promise.allSettled([earlierTurn, turn]).then(() => undefined);
-    return turn;
+    // A write that is abandoned while it waits ends before the earlier ones, so the next write must wait for those too.
+    this.#allFinished = Promise.allSettled([earlierFinished, outcome]).then(() => undefined);
+    return outcome;
   }
 
   async #passNewLines<Outcome extends { readonly isTaken: boolean }>(
@@ -44,10 +45,12 @@ export class TelegrafWrites {
   ): Promise<Outcome> {
     const { place, body, signal } = write;
     const earlier = this.#abandoned.find((one) => one.place === place && resentBytes(one.body, body) > 0);
+    const newLines = earlier === undefined ? body : body.subarray(resentBytes(earlier.body, body));
 
-    const outcome = await pass(earlier === undefined ? body : body.subarray(resentBytes(earlier.body, body)));
+    const outcome = await pass(newLines);
     if (!outcome.isTaken) return outcome;
 
+    // This write has the earlier one's lines too, so it takes that one's place if it is abandoned in turn.
     const others = this.#abandoned.filter((one) => one !== earlier);
     this.#abandoned = signal.aborted ? [...others, write].slice(-mostRemembered) : others;
     return outcome;
@@ -61,7 +64,10 @@ function settledOrAborted(turn: Promise<unknown>, signal: AbortSignal): Promise<
   });
 }
 
-/** How much of the end of `earlier` the body begins with. A full buffer has lost the oldest lines. */
+/**
+ * How many bytes at the start of `body` repeat the end of `earlier`. A resend may lack the first lines of `earlier`,
+ * because Telegraf drops its oldest lines when its buffer is full.
+ */
 function resentBytes(earlier: Buffer, body: Buffer): number {
   const firstLine = body.subarray(0, body.indexOf(newline) + 1);
   if (firstLine.length === 0) return 0;

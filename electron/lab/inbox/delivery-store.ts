@@ -7,9 +7,9 @@ import { inboxDelivery, type InboxDelivery, type InboxPage } from '../../contrac
 import { BoundedFile } from '../storage/bounded-file.ts';
 import { formatLine } from '../../system/saved-file.ts';
 
-const keptDeliveries = 1_000;
-const keptBytes = 16 * 1024 * 1024;
-const fileBytes = 16 * 1024 * 1024;
+const mostKeptDeliveries = 1_000;
+const mostKeptBytes = 16 * 1024 * 1024;
+const fileLimitBytes = 16 * 1024 * 1024;
 /** Longer bodies are truncated. */
 const bodyLimit = 64 * 1024;
 /** The batch interval. Deliveries are written and counted in batches, because handling them one by one is slow. */
@@ -36,12 +36,11 @@ export class DeliveryStore {
   /** The sequence number of the newest delivery in the file, and the time of the last write. */
   private written = { seq: 0, at: 0 };
   private batchTimer: NodeJS.Timeout | null = null;
-  private bytes = 0;
+  private keptBytes = 0;
   private lastSeq = 0;
   /** The sequence number of the first delivery to show. Emptying the inbox moves it on. */
-  private first = 1;
-  /** The value of `first` before the inbox was last emptied. Used to undo the emptying. */
-  private firstBefore = 1;
+  private firstShown = 1;
+  private firstShownBeforeEmptying = 1;
 
   /** `onCount` is called with the new `count` when deliveries arrive, at most five times a second. */
   constructor(path: string, onCount: (count: number) => void) {
@@ -50,16 +49,16 @@ export class DeliveryStore {
       const value = parseLine(line);
       if (value === null) continue;
       if ('seq' in value) this.keep(value);
-      else this.first = value.first;
+      else this.firstShown = value.first;
     }
 
-    this.firstBefore = this.first;
+    this.firstShownBeforeEmptying = this.firstShown;
     this.written.seq = this.lastSeq;
 
     // Write errors are ignored. Deliveries that could not be written stay in memory, and are lost only on a restart.
     this.file = new BoundedFile(
       path,
-      fileBytes,
+      fileLimitBytes,
       () => undefined,
       () => formatLine('inbox'),
     );
@@ -67,26 +66,28 @@ export class DeliveryStore {
 
   /** Number of deliveries since the inbox was emptied, including those no longer kept. */
   get count(): number {
-    return this.lastSeq - this.first + 1;
+    return this.lastSeq - this.firstShown + 1;
   }
 
   add(delivery: Omit<InboxDelivery, 'seq' | 'isCut'>): void {
     const isCut = delivery.body.length > bodyLimit;
     const body = isCut ? delivery.body.slice(0, bodyLimit) : delivery.body;
     this.keep({ ...delivery, body, isCut, seq: this.lastSeq + 1 });
+
+    // After a quiet time, a delivery is handled at once. Otherwise the running timer's batch includes it.
     if (this.batchTimer === null) this.handleBatch({ arrived: 1 });
   }
 
   after(seq: number): InboxPage {
-    const first = Math.max(this.first, this.kept[0]?.seq ?? 0);
+    const first = Math.max(this.firstShown, this.kept[0]?.seq ?? 0);
     return { first, deliveries: this.kept.filter((delivery) => delivery.seq > seq && delivery.seq >= first) };
   }
 
   /** Hides all deliveries so far. If `isEmpty` is false, restores the most recently hidden ones. */
   empty(isEmpty: boolean): void {
-    if (isEmpty) this.firstBefore = this.first;
-    this.first = isEmpty ? this.lastSeq + 1 : this.firstBefore;
-    this.write({ first: this.first });
+    if (isEmpty) this.firstShownBeforeEmptying = this.firstShown;
+    this.firstShown = isEmpty ? this.lastSeq + 1 : this.firstShownBeforeEmptying;
+    this.write({ first: this.firstShown });
   }
 
   close(): void {
@@ -121,10 +122,13 @@ export class DeliveryStore {
 
   private keep(delivery: InboxDelivery): void {
     this.kept.push(delivery);
-    this.bytes += delivery.body.length;
+    this.keptBytes += delivery.body.length;
     this.lastSeq = delivery.seq;
-    while (this.kept.length > keptDeliveries || this.bytes > keptBytes)
-      this.bytes -= this.kept.shift()?.body.length ?? 0;
+
+    while (this.kept.length > mostKeptDeliveries || this.keptBytes > mostKeptBytes) {
+      const oldest = this.kept.shift();
+      this.keptBytes -= oldest?.body.length ?? 0;
+    }
   }
 }
 

@@ -19,9 +19,12 @@ import { readAlert, shownDelivery } from './read-delivery.ts';
 
 const bodyLimit = 4 * 1024 * 1024;
 const keptEvents = 10_000;
+/** Old events are forgotten in bulk, once there are this many. */
+const trimAboveEvents = keptEvents * 1.2;
 /** How long the inbox asks members to wait when it answers 429. */
 const retryAfterSeconds = 3;
 
+/** One event with all its deliveries, as `GET /deliveries` lists it. */
 interface Received {
   readonly topic: string;
   readonly id: string;
@@ -143,7 +146,6 @@ export class Inbox {
     if (alert === null)
       return answer(response, 400, { error: 'an alert must be a JSON object with id, time and level' });
 
-    const kind = request.headers['x-kapacitor-handler'];
     const { event, time, level } = alert;
     const delivery = { event, time, level, member, ...arrival };
     const delayMs = fault?.delayMs ?? 0;
@@ -154,8 +156,11 @@ export class Inbox {
       tookMs,
     });
 
+    const handler = request.headers['x-kapacitor-handler'];
+    const redirected = typeof handler === 'string' ? { handler } : {};
     // An alert that only tests a handler does not count as an event.
-    if (!isHandlerTest(event)) this.keep(delivery, typeof kind === 'string' ? { handler: kind } : {});
+    if (!isHandlerTest(event)) this.keep(delivery, redirected);
+
     if (delayMs === 0) return answer(response, 200, {});
 
     // A slow inbox has the alert at once, but the member learns this only from the answer.
@@ -170,7 +175,7 @@ export class Inbox {
     received.by.push({ member, at, path, ...redirected });
     this.received.set(key, received);
     this.total++;
-    if (this.received.size > keptEvents * 1.2) this.forgetOldest();
+    if (this.received.size > trimAboveEvents) this.forgetOldest();
     this.options.onDelivery(delivery);
   }
 

@@ -83,12 +83,20 @@ export interface ProcessUse {
 export async function readUse(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessUse>> {
   if (pids.length === 0 || isWindows) return new Map();
   if (process.platform !== 'linux') return useFromPs(await psOutput(pids));
-  const uses = pids.map((pid) => [pid, useFromProc(pid)] as const);
-  return new Map(uses.flatMap(([pid, use]) => (use === null ? [] : [[pid, use]])));
+
+  const uses = new Map<number, ProcessUse>();
+  for (const pid of pids) {
+    const use = useFromProc(pid);
+    if (use !== null) uses.set(pid, use);
+  }
+  return uses;
 }
 
 /** Linux reports CPU time to programs in hundredths of a second, whatever unit the kernel itself uses. */
 const tickMs = 10;
+/** The positions of `utime` and `stime` in /proc/PID/stat, counted from the field after the program's name. */
+const userTicksIndex = 11;
+const systemTicksIndex = 12;
 
 /** Reads synchronously, because these files are in memory. Using the thread pool would cost more than the read. */
 function readProc(pid: number, name: string): string {
@@ -105,12 +113,12 @@ function useFromProc(pid: number): ProcessUse | null {
   const status = readProc(pid, 'status');
 
   // The second field is the program's name in parentheses. The name may itself contain spaces and parentheses.
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const user = Number(fields[11]);
-  const system = Number(fields[12]);
+  const fieldsAfterName = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  const ticks = Number(fieldsAfterName[userTicksIndex]) + Number(fieldsAfterName[systemTicksIndex]);
   const memoryKb = Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1]);
-  if (!(user + system >= 0) || Number.isNaN(memoryKb)) return null;
-  return { cpuMs: (user + system) * tickMs, memoryBytes: memoryKb * 1024 };
+
+  const isReadable = ticks >= 0 && !Number.isNaN(memoryKb);
+  return isReadable ? { cpuMs: ticks * tickMs, memoryBytes: memoryKb * 1024 } : null;
 }
 
 function psOutput(pids: readonly number[]): Promise<string> {
@@ -127,13 +135,19 @@ function psOutput(pids: readonly number[]): Promise<string> {
  * include days and hours: `1-02:03:04`.
  */
 export function useFromPs(output: string): ReadonlyMap<number, ProcessUse> {
-  const lines = output.split('\n').map((line) => line.trim().split(/\s+/));
-  return new Map(
-    lines.flatMap(([pid = '', memoryKb = '', time = '']) => {
-      if (!/^\d+$/.test(pid)) return [];
-      const [clock = '', days = '0'] = time.split('-').toReversed();
-      const seconds = clock.split(':').reduce((sum, part) => sum * 60 + Number(part), 0) + Number(days) * 86_400;
-      return [[Number(pid), { cpuMs: seconds * 1_000, memoryBytes: Number(memoryKb) * 1024 }]];
-    }),
-  );
+  const uses = new Map<number, ProcessUse>();
+
+  for (const line of output.split('\n')) {
+    const [pid = '', memoryKb = '', time = ''] = line.trim().split(/\s+/);
+    if (!/^\d+$/.test(pid)) continue;
+
+    uses.set(Number(pid), { cpuMs: cpuSeconds(time) * 1_000, memoryBytes: Number(memoryKb) * 1024 });
+  }
+  return uses;
+}
+
+function cpuSeconds(time: string): number {
+  const [clock = '', days = '0'] = time.split('-').toReversed();
+  const clockSeconds = clock.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);
+  return clockSeconds + Number(days) * 86_400;
 }

@@ -51,6 +51,8 @@ export type ProcessEvent =
 /** A busy laptop can need minutes. The limit exists only so that a command ends if the process hangs. */
 const startLimitMs = 300_000;
 const stopLimitMs = 10_000;
+const pollIntervalMs = 100;
+const lastOutputLimitMs = 300;
 
 interface Entry {
   spec: ProcessSpec;
@@ -66,6 +68,7 @@ interface Entry {
   onStarted: ((result: Result<void, string>) => void) | null;
   /** The result of the current or most recent start. */
   started: Promise<Result<void, string>>;
+  /** Each is called once, when the process has exited. */
   onGone: (() => void)[];
 }
 
@@ -146,18 +149,20 @@ export class Supervisor {
   }
 
   freeze(name: string): Result<void, string> {
-    const entry = this.findInState(name, ['running']);
-    if (!entry.ok) return entry;
-    platform.freeze(entry.value.target);
-    this.change(entry.value.entry, { state: 'frozen', byFault: true, reason: null });
+    const live = this.findInState(name, ['running']);
+    if (!live.ok) return live;
+
+    platform.freeze(live.value.target);
+    this.change(live.value.entry, { state: 'frozen', byFault: true, reason: null });
     return ok(undefined);
   }
 
   thaw(name: string): Result<void, string> {
-    const entry = this.findInState(name, ['frozen']);
-    if (!entry.ok) return entry;
-    platform.thaw(entry.value.target);
-    this.change(entry.value.entry, { state: 'running', byFault: false, reason: null });
+    const live = this.findInState(name, ['frozen']);
+    if (!live.ok) return live;
+
+    platform.thaw(live.value.target);
+    this.change(live.value.entry, { state: 'running', byFault: false, reason: null });
     return ok(undefined);
   }
 
@@ -258,7 +263,10 @@ export class Supervisor {
   private watchStart(entry: Entry, child: ChildProcess): void {
     const deadline = Date.now() + startLimitMs;
     const poll = async (): Promise<void> => {
-      if (entry.child !== child || entry.info.state !== 'starting') return;
+      const isStillStarting = entry.child === child && entry.info.state === 'starting';
+      if (!isStillStarting) return;
+
+      // A process with a channel is not asked, because it reports by itself that it listens.
       if (!entry.spec.hasChannel && (await entry.spec.isServing())) return this.markRunning(entry);
 
       if (Date.now() > deadline) {
@@ -266,7 +274,7 @@ export class Supervisor {
         platform.kill({ process: child, hasChannel: entry.spec.hasChannel });
         return;
       }
-      setTimeout(() => void poll(), 100);
+      setTimeout(() => void poll(), pollIntervalMs);
     };
     void poll();
   }
@@ -301,11 +309,12 @@ export class Supervisor {
       this.markExited(entry, child, exit);
     };
 
-    const timer = setTimeout(done, 300);
+    const timer = setTimeout(done, lastOutputLimitMs);
     child.once('close', done);
   }
 
   private markExited(entry: Entry, child: ChildProcess, exit: Exit): void {
+    // An entry outlives its processes, so a late event may be about one whose exit has been handled already.
     if (entry.child !== child) return;
 
     if (child.pid !== undefined) this.watchdog.remove(child.pid);

@@ -103,18 +103,25 @@ async function writeConfigs(plan: Plan, profile: Profile): Promise<Result<void, 
   return ok(undefined);
 }
 
+/** From this version of profiles on, an exercise can name a receiver, and each receiver is judged by itself. */
+const versionWithReceivers = 5;
+
 /** Decides whose messages count, if the exercise names no receiver. `original` is the profile without a cause. */
 async function completeExercise(exercise: Exercise, original: Profile): Promise<SavedExercise> {
   const usesNewFields = exercise.explanation !== undefined || exercise.check.receiver !== undefined;
-  const countsTogether = original.profile < 5 && !usesNewFields;
+  const countsTogether = original.profile < versionWithReceivers && !usesNewFields;
 
   // Log files usually don't count as receivers, but here they may be the only ones.
-  const { handlers, tasks } = original;
-  const outlines = await Promise.all(tasks.map(compileOutline));
-  const inScripts = outlines.flatMap(alertsIn).flatMap((alert) => alert.handlers);
-  const isLog = ({ kind }: { readonly kind: string }): boolean => kind === 'log';
-  const onlyLogs = handlers.every(isLog) && [...handlers, ...inScripts].some(isLog);
+  const judgesLogs = (await reliesOnLogs(original)) && !countsTogether;
+  const defaults = judgesLogs ? { receiver: 'log' } : {};
+  return { ...exercise, check: { ...defaults, ...exercise.check }, countsTogether };
+}
 
-  const check = { ...(onlyLogs && !countsTogether && { receiver: 'log' }), ...exercise.check };
-  return { ...exercise, check, countsTogether };
+/** Whether a topic or a script writes to a log file, and no topic has another kind of handler. */
+async function reliesOnLogs({ handlers: topicHandlers, tasks }: Profile): Promise<boolean> {
+  const outlines = await Promise.all(tasks.map(compileOutline));
+  const scriptHandlers = outlines.flatMap(alertsIn).flatMap((alert) => alert.handlers);
+
+  const isLog = ({ kind }: { readonly kind: string }): boolean => kind === 'log';
+  return topicHandlers.every(isLog) && [...topicHandlers, ...scriptHandlers].some(isLog);
 }

@@ -42,6 +42,8 @@ const cause = z.strictObject({
   handlers: handlerList.exactOptional(),
 });
 
+type Cause = z.infer<typeof cause>;
+
 const profileSchema = z.strictObject({
   profile: z.literal([1, 2, 3, 4, formatVersions.profile]),
   redundancy,
@@ -119,23 +121,34 @@ function scenarioProblem({ scenarios = [] }: Profile): string | null {
   return null;
 }
 
-function nameProblemInAnyCause(profile: Profile): string | null {
-  const causes = profile.exercise?.causes ?? [];
-  const variants = [profile, ...causes.map((_, index) => withCause(profile, () => index))];
-  return variants.map(nameProblem).find((problem) => problem !== null) ?? null;
-}
-
 /** The profile with one of its exercise's causes. `draw` chooses a number below `count`. */
 export function withCause(profile: Profile, draw: (count: number) => number): Profile {
-  if (profile.exercise?.causes === undefined) return profile;
+  const causes = profile.exercise?.causes;
+  if (causes === undefined) return profile;
 
-  const { causes, ...exercise } = profile.exercise;
-  const { hints, explanation, ...parts } = causes[draw(causes.length || 1)] ?? { hints: [] };
+  const drawn = causes.length === 0 ? undefined : causes[draw(causes.length)];
+  return applyCause(profile, drawn ?? causeWithoutEffect);
+}
+
+const causeWithoutEffect: Cause = { hints: [] };
+
+/** The result has no list of causes any more. */
+function applyCause(profile: Profile, { hints, explanation, ...replacedParts }: Cause): Profile {
+  if (profile.exercise === undefined) return profile;
+
+  const { causes: _causes, ...exercise } = profile.exercise;
   return {
     ...profile,
-    ...parts,
+    ...replacedParts,
     exercise: { ...exercise, ...(explanation !== undefined && { explanation }), hints: [...exercise.hints, ...hints] },
   };
+}
+
+/** A cause can replace the members and the tasks, so the members' names are checked with each one. */
+function nameProblemInAnyCause(profile: Profile): string | null {
+  const causes = profile.exercise?.causes ?? [];
+  const variants = [profile, ...causes.map((listed) => applyCause(profile, listed))];
+  return variants.map(nameProblem).find((problem) => problem !== null) ?? null;
 }
 
 /**
@@ -151,9 +164,8 @@ function nameProblem({ members, links, templates, tasks }: Profile): string | nu
   const twice = names.find((one, index) => names.indexOf(one) !== index);
   if (twice !== undefined) return `the member ${twice} is listed twice`;
 
-  const unknown = [
-    ...links.flatMap(({ from, to }) => [from, to]),
-    ...[...templates, ...tasks].flatMap((definition) => definition.members),
-  ].find((one) => !names.includes(one));
+  const inLinks = links.flatMap(({ from, to }) => [from, to]);
+  const inDefinitions = [...templates, ...tasks].flatMap((definition) => definition.members);
+  const unknown = [...inLinks, ...inDefinitions].find((one) => !names.includes(one));
   return unknown === undefined ? null : `${unknown} is not one of the members ${names.join(', ')}`;
 }

@@ -29,11 +29,15 @@ const pollIntervalMs = 150;
 /** Git and editors write several files, or one file in several steps. */
 const settleMs = 30;
 
-/** A folder's `stamp` changes whenever one of its files does. `members` lists their processes. */
-const nothingSeen: { readonly stamp: Result<string, string> | null; readonly members: string } = {
-  stamp: null,
-  members: '',
-};
+/** What the last poll has seen. A part that is null counts as changed at the next poll. */
+interface Seen {
+  /** The folder's stamp, which changes whenever one of its files does. */
+  readonly stamp: Result<string, string> | null;
+  /** The members' names, process IDs and states, as one text that can be compared. */
+  readonly members: string | null;
+}
+
+const nothingSeen: Seen = { stamp: null, members: null };
 
 const isAway = (process: string): boolean => process !== 'running';
 
@@ -48,7 +52,6 @@ export class LabProject {
   private ignored: readonly IgnoredFile[] = [];
   private problem: string | null = null;
   private isBusy = false;
-  /** The folder's stamp and the running members when they were last looked at. */
   private seen = nothingSeen;
   private readonly queue = new SerialQueue();
   private timer: NodeJS.Timeout | null = null;
@@ -57,8 +60,8 @@ export class LabProject {
     this.lab = lab;
     this.reader = new ProjectReader(program);
     lab.store.watch(() => {
-      const isPolling = this.timer !== null;
-      if (lab.isUp !== isPolling) this.restartPolling();
+      const hasTimer = this.timer !== null;
+      if (lab.isUp !== hasTimer) this.startOrStopPolling();
     });
   }
 
@@ -105,8 +108,10 @@ export class LabProject {
     const isSame = this.record.dir === dir;
     const isTrusted = trusts || (isSame && this.record.isTrusted);
     const remembered = isSame ? this.record.environment : undefined;
-    const environment = (chosen ?? remembered) || undefined;
+    const environmentName = chosen ?? remembered;
+    const environment = environmentName === '' ? undefined : environmentName;
 
+    // An environment that the user has just named is tried first, so that a wrong name changes nothing.
     if (chosen !== undefined && environment !== undefined) {
       const read = await this.reader.read({ dir, environment });
       if (!read.ok) return failure('not-found', read.error);
@@ -120,10 +125,10 @@ export class LabProject {
       if (!removed.ok) return removed;
     }
 
-    const sandboxed = await (isTrusted ? liftSandbox(running) : enterSandbox(running));
+    const redirected = await (isTrusted ? liftSandbox(running) : enterSandbox(running));
     if (environment !== this.record.environment) this.seen = nothingSeen;
-    if (sandboxed.ok) await this.saveRecord({ dir, isTrusted, isFollowed: true, environment });
-    return sandboxed;
+    if (redirected.ok) await this.saveRecord({ dir, isTrusted, isFollowed: true, environment });
+    return redirected;
   }
 
   /** Removes the project's definitions from the members. Its files stay. */
@@ -146,7 +151,7 @@ export class LabProject {
   async refresh(isAll = false): Promise<void> {
     await this.queue.run(() => {
       for (const member of this.syncs.values()) member.forget({ isAll });
-      this.seen = { ...this.seen, members: '' };
+      this.seen = { ...this.seen, members: null };
       return this.poll();
     });
   }
@@ -206,16 +211,16 @@ export class LabProject {
   }
 
   /** Polls the folder for as long as the lab is up. */
-  private restartPolling(): void {
+  private startOrStopPolling(): void {
     if (this.timer !== null) clearInterval(this.timer);
     this.timer = null;
     if (!this.lab.isUp) return this.reader.close();
 
-    let isPolling = false;
+    let isPollUnderWay = false;
     this.timer = setInterval(() => {
-      if (isPolling || this.record.dir === null) return;
-      isPolling = true;
-      void this.queue.run(() => this.poll()).finally(() => (isPolling = false));
+      if (isPollUnderWay || this.record.dir === null) return;
+      isPollUnderWay = true;
+      void this.queue.run(() => this.poll()).finally(() => (isPollUnderWay = false));
     }, pollIntervalMs).unref();
 
     void this.queue.run(async () => this.loadRecord());
@@ -244,7 +249,8 @@ export class LabProject {
 
     if (hasFolderChanged) {
       await pause(settleMs);
-      if (!isDeepStrictEqual(folderStamp(dir), stamp)) return this.poll();
+      const isStillChanging = !isDeepStrictEqual(folderStamp(dir), stamp);
+      if (isStillChanging) return this.poll();
 
       this.problem = stamp.ok ? await this.readFiles(dir) : stamp.error;
     }

@@ -59,10 +59,13 @@ export function configToStartWith(
   const generated = memberConfig(plan, member);
   if (!generated.ok || file === null || !isEdited(file)) return generated;
 
-  const old = before?.members.find(({ name }) => name === member.name);
-  const generatedBefore = before === null || old === undefined ? generated : memberConfig(before, old);
-  const planned = generatedBefore.ok ? tomlChanges(generatedBefore.value, generated.value) : [];
-  const text = planned.reduce(withTomlChange, file);
+  // Without an earlier plan for this member, the new text is compared with itself, and so nothing changes.
+  const memberBefore = before?.members.find(({ name }) => name === member.name);
+  const generatedBefore =
+    before === null || memberBefore === undefined ? generated : memberConfig(before, memberBefore);
+  const planChanges = generatedBefore.ok ? tomlChanges(generatedBefore.value, generated.value) : [];
+
+  const text = planChanges.reduce(withTomlChange, file);
   return plan.engine.kind === 'path' ? ok(text) : withLockedValues(text, plan, member);
 }
 
@@ -207,26 +210,28 @@ function setOption(config: Table, setting: MemberSetting): string | null {
   const last = path.pop();
   if (last === undefined || last === '') return 'the key is missing';
 
-  // Walks down the path, and creates what is missing. `current` is a section or a list, and `table` the last section.
-  let table: Table = config;
+  // Walks down the path, and creates what is missing. `current` may be a list of sections, but `section` never is.
+  let section: Table = config;
   let current: SettingValue | Table | (Table | string)[] | undefined = config;
 
   for (const [at, word] of path.entries()) {
     if (Array.isArray(current)) {
-      if (Number(word) === current.length) current[current.length] = {};
-      current = current[Number(word)];
+      const index = Number(word);
+      const isNextFree = index === current.length;
+      if (isNextFree) current[index] = {};
+      current = current[index];
     } else {
-      const isList = /^\d+$/.test(path[at + 1] ?? '');
-      table[word] ??= isList ? [] : {};
-      current = table[word];
+      const isFollowedByIndex = /^\d+$/.test(path[at + 1] ?? '');
+      section[word] ??= isFollowedByIndex ? [] : {};
+      current = section[word];
     }
 
     if (Array.isArray(current)) continue;
     if (!isTable(current)) return `${path.join('.')} is not a section`;
-    table = current;
+    section = current;
   }
 
-  table[last] = setting.value;
+  section[last] = setting.value;
   return null;
 }
 

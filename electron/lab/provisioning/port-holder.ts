@@ -41,23 +41,28 @@ async function fromProc(port: number, udp: boolean): Promise<Holder | null> {
   if (inodes.size === 0) return null;
 
   for (const pid of await readdir('/proc')) {
-    if (/^\d+$/.test(pid) && (await holdsOne(pid, inodes))) return { name: await processName(pid), pid: Number(pid) };
+    if (/^\d+$/.test(pid) && (await holdsAnySocket(pid, inodes)))
+      return { name: await processName(pid), pid: Number(pid) };
   }
   return null;
 }
 
-/** Inodes of the sockets bound to the port, from a table in /proc/net. For TCP, only listening sockets (state 0A). */
+/** The positions of the columns in a table in /proc/net. */
+const columns = { localAddress: 1, state: 3, inode: 9 };
+const listeningState = '0A';
+
+/** Inodes of the sockets bound to the port, from a table in /proc/net. For TCP, only listening sockets count. */
 export function socketInodes(table: string, port: number, tcp: boolean): string[] {
   const hexPort = port.toString(16).toUpperCase().padStart(4, '0');
-  return table
-    .split('\n')
-    .slice(1)
-    .map((line) => line.trim().split(/\s+/))
-    .filter((cells) => cells[1]?.endsWith(`:${hexPort}`) === true && (!tcp || cells[3] === '0A'))
-    .flatMap((cells) => (cells[9] === undefined ? [] : [cells[9]]));
+  const [_heading, ...rows] = table.split('\n').map((line) => line.trim().split(/\s+/));
+
+  return rows
+    .filter((cells) => cells[columns.localAddress]?.endsWith(`:${hexPort}`) === true)
+    .filter((cells) => !tcp || cells[columns.state] === listeningState)
+    .flatMap((cells) => cells[columns.inode] ?? []);
 }
 
-async function holdsOne(pid: string, inodes: ReadonlySet<string>): Promise<boolean> {
+async function holdsAnySocket(pid: string, inodes: ReadonlySet<string>): Promise<boolean> {
   // Other users' processes, and those that have just exited, can't be read and are skipped.
   const descriptors = await readdir(`/proc/${pid}/fd`).catch((): string[] => []);
   for (const descriptor of descriptors) {

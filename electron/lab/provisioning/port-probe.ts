@@ -71,15 +71,17 @@ function canBind(port: number): Promise<boolean> {
 /** Returns a plan whose ports were free when last checked. */
 export async function planOnFreePorts(options: PlanOptions, earlier: Plan | null): Promise<Result<Plan, string>> {
   const avoided = await savedPorts(options.dir);
-  // A lab that has never been saved gives way to one that was saved after it was planned.
-  const givesWay = earlier !== null && avoided.includes(earlier.inboxPort) && !existsSync(labFiles.plan(options.dir));
-  const saved = givesWay ? { ...withoutPorts(earlier), formerInboxPort: undefined } : earlier;
+
+  // Since this lab was planned, another may have been saved with the same ports. An unsaved lab then chooses new ones.
+  const clashesWithSavedLab = earlier !== null && avoided.includes(earlier.inboxPort);
+  const needsNewPorts = clashesWithSavedLab && !existsSync(labFiles.plan(options.dir));
+  const base = needsNewPorts ? { ...withoutPorts(earlier), formerInboxPort: undefined } : earlier;
   const secret = freshSecret();
 
   return planUntilFree(
     options.dir,
-    saved === null ? [] : portsOf(saved),
-    (taken) => makePlan(options, saved, taken, secret, { offset: portOffset(), avoided }),
+    base === null ? [] : portsOf(base),
+    (taken) => makePlan(options, base, taken, secret, { offset: portOffset(), avoided }),
     portsOf,
   );
 }
@@ -90,22 +92,25 @@ export async function planOnFreePorts(options: PlanOptions, earlier: Plan | null
  */
 export async function memberOnFreePorts(plan: Plan): Promise<Result<{ plan: Plan; member: PlannedMember }, string>> {
   const avoided = await savedPorts(plan.dir);
+  const portsOfMember = (member: PlannedMember): Ports =>
+    portsOf({ ...plan, members: [member], influx: null }).filter(({ port }) => port !== plan.inboxPort);
+
   return planUntilFree(
     plan.dir,
     [],
     (taken) => addMember(plan, taken, { offset: portOffset(), avoided }),
-    ({ member }) => portsOf({ ...plan, members: [member], influx: null }).filter(({ port }) => port !== plan.inboxPort),
+    ({ member }) => portsOfMember(member),
   );
 }
 
 type Ports = readonly Port[];
 
-/** Calls `plan` with the ports that are known to be taken, until all those that its result wants are free. */
+/** Calls `planAround` with the ports that are known to be taken, until all those that its result wants are free. */
 async function planUntilFree<T>(
   dir: string,
   savedPlanPorts: Ports,
-  plan: (taken: ReadonlyMap<number, string>) => Result<T, string>,
-  wanted: (plan: T) => Ports,
+  planAround: (taken: ReadonlyMap<number, string>) => Result<T, string>,
+  wantedPorts: (plan: T) => Ports,
 ): Promise<Result<T, string>> {
   const taken = new Map(reservedPorts(dir));
   const checked = new Set(taken.keys());
@@ -123,11 +128,11 @@ async function planUntilFree<T>(
 
   await checkPorts(savedPlanPorts);
   for (;;) {
-    const made = plan(taken);
+    const made = planAround(taken);
     if (!made.ok) return made;
 
     const takenBefore = taken.size;
-    await checkPorts(wanted(made.value));
+    await checkPorts(wantedPorts(made.value));
     if (taken.size === takenBefore) return made;
   }
 }

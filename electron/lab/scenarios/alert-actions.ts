@@ -65,8 +65,8 @@ export class AlertActions {
     return this.onEachMember(async (name) => {
       const existing = await this.read(name, getTask(task, ['status']));
       if (!existing.ok) return existing;
-      if (!this.tasksBefore.has(task))
-        this.tasksBefore.set(task, existing.value.status === 'enabled' ? 'enabled' : 'disabled');
+
+      this.rememberTask(task, existing.value.status === 'enabled' ? 'enabled' : 'disabled');
       return existing.value.status === status ? existing : this.change(name, updateTask(task, { status }), command);
     });
   }
@@ -83,7 +83,7 @@ export class AlertActions {
       const isMissing = existing.ok && existing.value.status === 404;
       if (!isMissing) return existing;
 
-      if (!this.tasksBefore.has(task)) this.tasksBefore.set(task, 'missing');
+      this.rememberTask(task, 'missing');
       return this.change(name, createTask(body), `kapacitor define ${task} -tick ${folder}/${task}.tick`);
     });
     return defined.ok ? this.switchTask(task, { isEnabled: true }) : defined;
@@ -115,7 +115,7 @@ export class AlertActions {
 
   /** Ends the active silences, which would keep a scenario's alerts from arriving. `restoreSilences` undoes that. */
   async endSilences(shouldEnd: (silence: SilenceView) => boolean = () => true): Done<void> {
-    const [name] = this.running;
+    const [name] = this.runningNames;
     if (name === undefined || this.lab.plan.engine.kind === 'path') return ok(undefined);
 
     const active = await this.activeSilences(name);
@@ -160,7 +160,7 @@ export class AlertActions {
 
   /** What the history says about an alert's last change. */
   async explain(event: string): Done<string> {
-    const page = await this.read(this.running[0], getHistory({ id: event }));
+    const page = await this.read(this.runningNames[0], getHistory({ id: event }));
     if (!page.ok) return page;
 
     const change = page.value.entries.find((entry) => entry.kind === 'change');
@@ -175,6 +175,7 @@ export class AlertActions {
   putBack(): Done<void> {
     const steps: (() => Done)[] = [];
     for (const [task, before] of this.tasksBefore) steps.push(() => this.restoreTask(task, before));
+    // The last handler goes first, because a group's handler sends to a topic that has got its handler earlier.
     for (const [topic, before] of [...this.topicsBefore].toReversed())
       steps.push(() => this.removeHandler(topic, before));
     steps.push(() => this.endOwnSilences());
@@ -182,19 +183,23 @@ export class AlertActions {
     return inOrder(steps);
   }
 
+  /** Only the first call for a task counts, because later ones see the scenario's own changes. */
+  private rememberTask(task: string, before: TaskBefore): void {
+    if (!this.tasksBefore.has(task)) this.tasksBefore.set(task, before);
+  }
+
   private restoreTask(task: string, before: TaskBefore): Done {
     if (before !== 'missing') return this.switchTask(task, { isEnabled: before === 'enabled' });
     return this.onEachMember((name) => this.change(name, deleteTask(task), `kapacitor delete tasks ${task}`));
   }
 
-  /** The names of the running members. */
-  private get running(): readonly string[] {
+  private get runningNames(): readonly string[] {
     return this.lab.store.state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
   }
 
   private async ensureRunningMember(): Done<void> {
     const [first] = this.lab.store.state.members;
-    if (first === undefined || this.running.length > 0) return ok(undefined);
+    if (first === undefined || this.runningNames.length > 0) return ok(undefined);
 
     const { faults } = this.lab;
     return first.process === 'frozen' ? faults.thaw(first.name) : faults.startMember(first.name);
@@ -205,7 +210,7 @@ export class AlertActions {
   }
 
   private async addHandler(topic: string, kind: string, options: HandlerFields['options']): Done {
-    const [name = ''] = this.running;
+    const [name = ''] = this.runningNames;
     const existing = await this.lab.members.readApi(name, getHandler(topic, lessonId).path);
     if (!existing.ok) return existing;
 
@@ -219,7 +224,7 @@ export class AlertActions {
 
   /** A topic that the scenario has made goes too, so that none of its alerts is left open. */
   private removeHandler(topic: string, before: TopicBefore): Done<void> {
-    const [name] = this.running;
+    const [name] = this.runningNames;
     const remove = (request: ChangeRequest, what: string): Done =>
       this.change(name, request, `kapacitor delete ${what}`);
 
@@ -230,7 +235,7 @@ export class AlertActions {
   }
 
   private addSilence(silence: SilenceRequest): Done {
-    return this.change(this.running[0], createSilence(silence), silenceCommand(silence));
+    return this.change(this.runningNames[0], createSilence(silence), silenceCommand(silence));
   }
 
   private async activeSilences(name: string): Done<readonly SilenceView[]> {
@@ -238,11 +243,16 @@ export class AlertActions {
     return list.ok ? ok(list.value.silences.filter(({ status }) => status === 'active')) : list;
   }
 
-  /** Waits until the members have heard of a change of the silences. While links have faults, some may not. */
+  /**
+   * Waits until the members have heard of a change of the silences. While links have faults, some may never hear of it,
+   * so this doesn't wait then.
+   */
   private awaitSilences(isExpected: (active: readonly SilenceView[]) => boolean): Done<void> {
     const endAt = Date.now() + spreadLimitMs;
+    const hasLinkFaults = (): boolean => this.lab.store.state.links.length > 0;
+
     return this.onEachMember(async (name) => {
-      while (this.lab.store.state.links.length === 0) {
+      while (!hasLinkFaults()) {
         const active = await this.activeSilences(name);
         if (!active.ok || isExpected(active.value)) return active;
         if (Date.now() > endAt) return failure('timeout', `${name} has not heard of the change of the silences`);
@@ -253,7 +263,7 @@ export class AlertActions {
   }
 
   private onEachMember(act: (name: string) => Done): Done<void> {
-    return inOrder(this.running.map((name) => () => act(name)));
+    return inOrder(this.runningNames.map((name) => () => act(name)));
   }
 
   private async read<T>(name: string | undefined, request: ReadRequest<T>): Done<T> {

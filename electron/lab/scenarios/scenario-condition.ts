@@ -3,6 +3,7 @@
  * else the reason why not. Has no side effects.
  */
 import { preciseText } from '../../../member/base/duration.ts';
+import { grouped } from '../../../member/base/grouped.ts';
 import { accountOf, eventAccounts, isCorrection, obstacleOf, type AlertAccount } from '../../contract/alert-account.ts';
 import type { AlertRecord, HostState, LabMember } from '../../contract/state.ts';
 import { stoppageOf, stoppageText } from '../../contract/stoppage.ts';
@@ -56,14 +57,15 @@ export function unmet(condition: Condition, world: World): string | null {
       return withStoppage(alertUnmet(condition, world), condition, state);
     case 'calm':
       return whyNotCalm(world);
-    case 'quiet': {
-      const last = Math.max(
-        world.alertsSince,
-        ...state.alerts.flatMap(({ deliveries }) => deliveries.map(({ at }) => at)),
-      );
-      return world.now - last >= condition.for ? null : `the last delivery was ${preciseText(world.now - last)} ago`;
-    }
+    case 'quiet':
+      return whyNotQuiet(condition.for, world);
   }
+}
+
+function whyNotQuiet(wantedMs: number, { state, alertsSince, now }: World): string | null {
+  const deliveryTimes = state.alerts.flatMap(({ deliveries }) => deliveries.map(({ at }) => at));
+  const quietMs = now - Math.max(alertsSince, ...deliveryTimes);
+  return quietMs >= wantedMs ? null : `the last delivery was ${preciseText(quietMs)} ago`;
 }
 
 /** Without a `wanted` count, it is enough that the owners are known. */
@@ -114,8 +116,11 @@ function alertUnmet(condition: AlertCondition, world: World): string | null {
     case 'delivered':
       return whyWrongSenders(condition, twins, world, obstacle) ?? whyWrongTime(condition, twins, world);
     case 'settled': {
-      const sent = twins.filter(({ outcome }) => outcome !== 'unchanged' || fate === 'unneeded');
-      return sent.map((record) => whyNotSettled(record, world.state.members)).find((reason) => reason !== null) ?? null;
+      // A twin that has changed nothing is not sent, so it counts only if no receiver has needed the event at all.
+      const counted = fate === 'unneeded' ? twins : twins.filter(({ outcome }) => outcome !== 'unchanged');
+      return (
+        counted.map((record) => whyNotSettled(record, world.state.members)).find((reason) => reason !== null) ?? null
+      );
     }
   }
 }
@@ -216,7 +221,7 @@ export function whyNotSplitOff(name: string, state: HostState): string | null {
   return whyNotSeenAs(name, 'dead', state);
 }
 
-/** The account of the newest such alert since the last incident. One that no receiver needed is the last choice. */
+/** The account of the newest such alert since the last incident. One that a receiver has needed is preferred. */
 export function newestAccount(
   { event, level }: AlertCondition,
   { state, alertsSince }: Pick<World, 'state' | 'alertsSince'>,
@@ -233,6 +238,18 @@ export function newestAccount(
 
 type DeliveredCondition = Extract<Condition, { is: 'delivered' }>;
 
+/**
+ * Who has delivered the alert, in one list for each of the topic's handlers. Each handler posts to its own URL path.
+ * Without any delivery, the result is one empty list, so that there is still something to compare.
+ */
+function sendersByHandler(records: readonly AlertRecord[]): readonly (readonly string[])[] {
+  const deliveries = records.flatMap((record) => record.deliveries);
+  if (deliveries.length === 0) return [[]];
+
+  const byPath = grouped(deliveries, ({ path }) => path);
+  return Array.from(byPath.values(), (ofPath) => ofPath.map(({ member }) => member ?? 'an unnamed member'));
+}
+
 function whyWrongSenders(
   { by }: DeliveredCondition,
   records: readonly AlertRecord[],
@@ -240,20 +257,16 @@ function whyWrongSenders(
   obstacle: string,
 ): string | null {
   const running = state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
-  // `by` is `everyone`, `one`, or a list of members.
-  const wanted = typeof by === 'string' ? running : by.map((name) => fillNames(name, names));
-  const counted = records.flatMap(({ deliveries }) => deliveries);
 
-  // A topic may have several handlers, each posting to its own URL path. Each must deliver the expected number of
-  // times.
-  const sendersByPath = [...new Set(counted.map(({ path }) => path))].map((path) =>
-    counted.filter((delivery) => delivery.path === path).map(({ member }) => member ?? 'an unnamed member'),
-  );
-  const isWanted = (members: readonly string[]): boolean =>
-    by === 'one' ? members.length === 1 : JSON.stringify(members.toSorted()) === JSON.stringify(wanted.toSorted());
-  const senders = sendersByPath.find((members) => !isWanted(members)) ?? sendersByPath[0] ?? [];
+  const isWanted = (members: readonly string[]): boolean => {
+    if (by === 'one') return members.length === 1;
 
-  if (isWanted(senders)) return null;
+    const wanted = by === 'everyone' ? running : by.map((name) => fillNames(name, names));
+    return JSON.stringify(members.toSorted()) === JSON.stringify(wanted.toSorted());
+  };
+
+  const senders = sendersByHandler(records).find((members) => !isWanted(members));
+  if (senders === undefined) return null;
   if (senders.length === 0) return obstacle || 'the inbox has not got it';
 
   const times = senders.length === 1 ? 'once' : `${senders.length} times`;

@@ -53,12 +53,12 @@ export interface ScenarioMachine {
   readonly scene: Scene | null;
   /** How each earlier step began, so that the presenter can go back to it. */
   readonly earlier: readonly { readonly scene: Scene; readonly names: Names }[];
-  /** The lab's state after the scenario's last action. If it is different now, somebody else has changed it. */
+  /** The lab's state after the scenario's last action. If it differs now, the page says that the lab was disturbed. */
   readonly expected: Scene | null;
-  /** True if somebody has changed the lab since the step was completed, even if they have changed it back. */
-  readonly wasTouched: boolean;
   /** The lab's state when the step was completed, and which members owned the scenario's topic at that time. */
   readonly end: { readonly scene: Scene; readonly names: Names } | null;
+  /** True if somebody has changed the lab since `end`, even if they have changed it back. */
+  readonly wasTouched: boolean;
 }
 
 export type ScenarioInput =
@@ -142,7 +142,8 @@ export function playScenario(before: ScenarioMachine, input: ScenarioInput, mome
     case 'look':
       return look(machine, moment);
     case 'slept': {
-      const since = machine.since + (machine.pausedAt === null ? input.ms : 0);
+      // Sleep doesn't count towards the current wait. During a pause, resuming makes up for it.
+      const since = machine.pausedAt === null ? machine.since + input.ms : machine.since;
       return withoutAction({ ...machine, since, sleptMs: machine.sleptMs + input.ms });
     }
     case 'acted': {
@@ -199,14 +200,15 @@ function next(machine: ScenarioMachine, moment: Moment): Played {
   const now = { scene: sceneOf(moment.state, machine.changes), names: namesOf(scenario.topic, moment.state) };
   const skipped = machine.skipped ?? failureOf(machine);
   const needsRestoring = end !== null && (machine.wasTouched || isTouched(end.scene, now.scene));
-  const { scene, names } = needsRestoring ? end : now;
+  const nextStart = needsRestoring ? end : now;
 
-  // The first step does its own setup, so going back to it restores the state that it led to.
-  const earlier = [...machine.earlier, { scene: machine.scene ?? scene, names: machine.names }];
+  // The first step does its own setup and has no scene, so going back to it restores the state that it led to.
+  const thisStart = { scene: machine.scene ?? nextStart.scene, names: machine.names };
+  const earlier = [...machine.earlier, thisStart];
 
   let restoring: readonly Item[] = [];
-  if (needsRestoring) restoring = undoChanges(scene, now.scene) ?? rebuildScene(scene, now.scene);
-  return beginStep({ ...machine, step: step + 1, skipped, scene, names, earlier }, restoring, moment);
+  if (needsRestoring) restoring = undoChanges(end.scene, now.scene) ?? rebuildScene(end.scene, now.scene);
+  return beginStep({ ...machine, ...nextStart, step: step + 1, skipped, earlier }, restoring, moment);
 }
 
 /** Plays the previous step again, from the state in which it began. In the first step, this repeats it. */
@@ -215,10 +217,12 @@ function back(machine: ScenarioMachine, moment: Moment): Played {
   const previous = earlier.at(-1);
   if (previous === undefined || phase === 'acting') return repeat(machine, moment);
 
-  const stillSkipped = skipped !== null && skipped.step < step - 1 ? skipped : null;
+  // A skipped step that will be played again no longer counts as failed.
+  const previousStep = step - 1;
+  const stillSkipped = skipped !== null && skipped.step < previousStep ? skipped : null;
   const { scene, names } = previous;
   return repeat(
-    { ...machine, scene, names, step: step - 1, earlier: earlier.slice(0, -1), skipped: stillSkipped },
+    { ...machine, scene, names, step: previousStep, earlier: earlier.slice(0, -1), skipped: stillSkipped },
     moment,
   );
 }
@@ -371,8 +375,8 @@ function fail(machine: ScenarioMachine, error: string): Played {
 /** Pauses or resumes the scenario. Time spent paused doesn't count towards the current wait. */
 function pause(machine: ScenarioMachine, paused: boolean, { now }: Moment): Played {
   const { pausedAt, since } = machine;
-  if (paused && pausedAt === null) return withoutAction({ ...machine, pausedAt: now });
-  if (paused || pausedAt === null) return withoutAction(machine);
+  if (paused) return withoutAction(pausedAt === null ? { ...machine, pausedAt: now } : machine);
+  if (pausedAt === null) return withoutAction(machine);
 
   const pausedMs = now - pausedAt;
   return withoutAction({ ...machine, pausedAt: null, since: since + pausedMs });

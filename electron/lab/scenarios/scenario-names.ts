@@ -37,12 +37,12 @@ export function namesOf(topic: string, { topics, members, lab }: HostState): Nam
 export function changingOwners(members: readonly LabMember[]): string | null {
   const running = members.filter(({ process }) => process === 'running');
   for (const { name, views, candidates } of running) {
-    const alive = views
-      .filter(({ member, status }) => member !== name && status === 'alive')
-      .map(({ member }) => member);
-    const newcomer = running.find(
-      (other) => alive.includes(other.name) && candidates?.includes(other.id ?? '') === false,
-    );
+    // `candidates` has the IDs among which this member chooses owners. Without that list, nobody counts as new.
+    if (candidates === undefined) continue;
+
+    const seesAlive = (other: LabMember): boolean =>
+      other.name !== name && views.some(({ member, status }) => member === other.name && status === 'alive');
+    const newcomer = running.find((other) => seesAlive(other) && !candidates.includes(other.id ?? ''));
     if (newcomer !== undefined) return `${name} says ${newcomer.name} can't own topics yet`;
   }
   return null;
@@ -62,8 +62,8 @@ export function takeoverText(accounts: readonly AlertAccount[], delayMs: number)
     const start = publishedAt(alert);
     const rank = turn.rank ?? 1;
     const after = `after ${(Math.max(0, delivery.at - start) / 1000).toFixed(1)} s`;
-    if (turn.at - start < rank * delayMs - slackMs)
-      return `${after}, because nobody waits ${delay} for an owner that is declared dead`;
+    const tookOverEarly = turn.at - start < rank * delayMs - slackMs;
+    if (tookOverEarly) return `${after}, because nobody waits ${delay} for an owner that is declared dead`;
     return `${after}, because it waits ${delay} for ${rank === 1 ? 'the first owner' : 'each owner before it'}`;
   }
   return `after waiting up to ${delay} for each owner before it`;

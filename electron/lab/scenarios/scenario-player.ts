@@ -25,7 +25,7 @@ import { scenarioRun } from './scenario-run.ts';
 
 const tickMs = 100;
 /** If two ticks are this far apart, the computer has slept. */
-const sleptMs = 2_000;
+const sleepGapMs = 2_000;
 
 /** A scenario that is being played. */
 interface Playing {
@@ -34,7 +34,7 @@ interface Playing {
   readonly timer: NodeJS.Timeout;
   readonly startedAt: number;
   tickedAt: number;
-  /** True until a step is done, if there is an audience. See `emptyInboxAfterSetUp`. */
+  /** For an audience, the inbox is emptied at the start, and may be emptied once more when the first step is done. */
   mayEmptyInboxAgain: boolean;
 }
 
@@ -57,20 +57,19 @@ export class ScenarioPlayer {
   }
 
   start(scenario: Scenario, { hasAudience } = { hasAudience: true }): Result<void, LabError> {
-    const running = this.playing?.machine;
-    if (running !== undefined && !isFinished(running)) {
+    const previous = this.playing;
+    if (previous !== null && !isFinished(previous.machine)) {
       // A double click must start the scenario only once.
-      if (running.scenario === scenario) return ok(undefined);
-      return failure('wrong-state', `${running.scenario.title} is running; leave it first`);
+      if (previous.machine.scenario === scenario) return ok(undefined);
+      return failure('wrong-state', `${previous.machine.scenario.title} is running; leave it first`);
     }
 
     const refused = refusal(scenario, this.lab.store.state);
     if (refused !== null) return failure('wrong-state', refused);
 
-    // A finished scenario that was never left still owes the user's silences. The new one takes on that debt.
+    // A finished scenario that was never left has not restored the user's silences yet, so the new one will.
     const actions = new ScenarioActions(this.lab);
-    const finished = this.playing;
-    if (finished !== null) actions.alerts.takeOverSilences(finished.actions.alerts);
+    if (previous !== null) actions.alerts.takeOverSilences(previous.actions.alerts);
     this.end();
 
     const played = beginScenario(scenario, this.moment());
@@ -177,7 +176,7 @@ export class ScenarioPlayer {
     if (playing === null) return;
     const ms = Date.now() - playing.tickedAt;
     playing.tickedAt += ms;
-    this.play(ms > sleptMs ? { kind: 'slept', ms } : { kind: 'look' });
+    this.play(ms > sleepGapMs ? { kind: 'slept', ms } : { kind: 'look' });
   }
 
   private play(input: ScenarioInput): void {

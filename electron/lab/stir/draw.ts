@@ -31,23 +31,39 @@ type Kind = (typeof kinds)[number];
  */
 const inboxOnlyMs = 14_000;
 
-/** Each kind of fault occurs at least once. Faults overlap, but never on the same process, link or inbox. */
-export function drawFaults(seed: number, members: readonly string[]): readonly StirStep[] {
-  const random = seededRandom(seed);
+/** No fault begins this close to the end. */
+const lastStretchMs = 4_000;
+
+interface ScheduledKind {
+  readonly kind: Kind;
+  readonly fromMs: number;
+  readonly lengthMs: number;
+}
+
+/** Begins with a fault of the inbox. The time after it is divided into equal slots, and one fault begins in each. */
+function drawSchedule(random: Random): readonly ScheduledKind[] {
   const deck: Kind[] = [...kinds, pick(random, kinds), pick(random, kinds)];
   shuffle(random, deck);
-  const slotMs = (stirMs - inboxOnlyMs - 4_000) / deck.length;
+  const slotMs = (stirMs - inboxOnlyMs - lastStretchMs) / deck.length;
 
-  const turns = [
-    { kind: 'inbox' as const, fromMs: between(random, 1_000, 3_000), lengthMs: between(random, 5_000, 8_000) },
+  return [
+    { kind: 'inbox', fromMs: between(random, 1_000, 3_000), lengthMs: between(random, 5_000, 8_000) },
     ...deck.map((kind, slot) => ({
       kind,
       fromMs: Math.round(inboxOnlyMs + slot * slotMs) + between(random, 0, slotMs),
       lengthMs: between(random, 3_000, 18_000),
     })),
   ];
+}
 
-  const faults = turns.map((turn) => ({ ...turn, ...drawFault(turn.kind, random, members) }));
+/** Each kind of fault occurs at least once. Faults overlap, but never on the same process, link or inbox. */
+export function drawFaults(seed: number, members: readonly string[]): readonly StirStep[] {
+  const random = seededRandom(seed);
+  const faults = drawSchedule(random).map((scheduled) => ({
+    ...scheduled,
+    ...drawFault(scheduled.kind, random, members),
+  }));
+
   const steps = faults.flatMap(({ fromMs, lengthMs, begin, end, targets }, index): StirStep[] => {
     const nextOnTarget = faults
       .slice(index + 1)
@@ -61,6 +77,8 @@ export function drawFaults(seed: number, members: readonly string[]): readonly S
   });
   return steps.toSorted((a, b) => a.afterMs - b.afterMs);
 }
+
+const slowInboxMs = 3_000;
 
 interface DrawnFault {
   readonly begin: FaultChange;
@@ -103,9 +121,10 @@ function drawFault(kind: Kind, random: Random, members: readonly string[]): Draw
     case 'loss':
       return link(onePeer, 'both ways', { loss: pick(random, [0.1, 0.3, 0.6]) });
     case 'inbox': {
+      // Two times out of three, the inbox fails for all members, which null stands for.
       const member = pick(random, [null, null, name]);
       return {
-        begin: { name: 'faults.inbox', input: { member, fault: inboxFaultOf(pick(random, inboxModes), 3_000) } },
+        begin: { name: 'faults.inbox', input: { member, fault: inboxFaultOf(pick(random, inboxModes), slowInboxMs) } },
         end: { name: 'faults.inbox', input: { member, fault: null } },
         targets: ['inbox'],
       };
@@ -114,16 +133,20 @@ function drawFault(kind: Kind, random: Random, members: readonly string[]): Draw
 }
 
 export function drawLevels(seed: number): readonly HostLevels[] {
+  // The seed is inverted, so that the levels don't get the same random numbers as the faults.
   const random = seededRandom(~seed);
-  return ['db', 'web', 'mail'].map((host) => {
-    const changes: HostLevels['changes'][number][] = [];
-    for (let afterMs = between(random, 500, 4_000); afterMs < stirMs; afterMs += between(random, 2_000, 8_000)) {
-      const before = changes.at(-1)?.level ?? 'OK';
-      const otherLevels = levels.filter((level) => level !== before);
-      changes.push({ afterMs, level: pick(random, otherLevels) });
-    }
-    return { host, changes };
-  });
+  return ['db', 'web', 'mail'].map((host) => ({ host, changes: drawLevelChanges(random) }));
+}
+
+function drawLevelChanges(random: Random): HostLevels['changes'] {
+  const changes: HostLevels['changes'][number][] = [];
+
+  for (let afterMs = between(random, 500, 4_000); afterMs < stirMs; afterMs += between(random, 2_000, 8_000)) {
+    const before = changes.at(-1)?.level ?? 'OK';
+    const otherLevels = levels.filter((level) => level !== before);
+    changes.push({ afterMs, level: pick(random, otherLevels) });
+  }
+  return changes;
 }
 
 function pick<Item>(random: Random, items: readonly Item[]): Item {

@@ -1,6 +1,6 @@
 /**
- * Judges a stir (a chaos test) by the invariants in resources/docs/internals/cluster.md. The receiver's judge is the simulator's. It
- * gets what the members have reported and what the inbox has accepted. Has no side effects.
+ * Judges a stir (a chaos test) by the invariants in resources/docs/internals/cluster.md. It reuses the simulator's
+ * `ReceiverJudge`, and tells it what the members have reported and what the inbox has accepted. Has no side effects.
  */
 import { ReceiverJudge, unsavedMs } from '../../../member/base/invariants/check-receiver.ts';
 import { disturbs, type Changes, type Delivery, type Fault } from '../../../member/base/invariants/judged-run.ts';
@@ -14,7 +14,8 @@ import { stirTopic, type StirVerdict } from '../../contract/stir.ts';
 import type { HostLevels } from './draw.ts';
 
 export const stirHandler = 'inbox';
-const handler = `${stirTopic}/${stirHandler}`;
+/** The judge names a handler together with its topic. */
+const handlerPath = `${stirTopic}/${stirHandler}`;
 
 export type Violation = StirVerdict['violations'][number];
 
@@ -46,7 +47,7 @@ export function judgeStir(record: StirRecord): StirVerdict {
       violate: (invariant, text) => violations.push({ invariant, text }),
     },
     changes,
-    () => [handler],
+    () => [handlerPath],
   );
 
   const accepted = record.deliveries
@@ -57,10 +58,11 @@ export function judgeStir(record: StirRecord): StirVerdict {
   judge.check();
   if (accepted.length === 0) violations.push({ invariant: 8, text: 'the inbox got no alert at all' });
 
+  const distinctChanges = new Set(accepted.map(({ event }) => `${event.id} ${event.message}`));
   return {
     changes: changes.alerts.reduce((sum, { episodes }) => sum + episodes.length, 0),
     deliveries: accepted.length,
-    repeats: accepted.length - new Set(accepted.map(({ event }) => `${event.id} ${event.message}`)).size,
+    repeats: accepted.length - distinctChanges.size,
     violations,
   };
 }
@@ -88,7 +90,7 @@ function beginningOf(observation: Noticed['observation']): number {
   return observation.kind === 'handler-attempt' ? observation.at - observation.durationMs : observation.at;
 }
 
-/** The changes of level that the data has had, for the judge. Times count from the start of the stir. */
+/** The data's changes of level, which the judge calls episodes. Times count from the start of the stir. */
 function changesOf({ levels, startedAt }: StirRecord): Changes {
   const alerts = levels.map(({ host, changes }) => ({
     topic: stirTopic,
@@ -129,6 +131,9 @@ function overloadsOf({ noticed, startedAt }: StirRecord): readonly Fault[] {
   });
 }
 
+/** The number for an event that belongs to no change of level. */
+const noEpisode = -1;
+
 /** The judge knows a change of level by its number, which it reads from the message. */
 function toDelivery(
   changes: Changes,
@@ -137,8 +142,8 @@ function toDelivery(
   { topic, event: id, time, level }: { topic: string; event: string; time: string; level: string },
 ): Delivery {
   const timeNs = instantNs(time) ?? 0n;
-  const message = String(changes.episodeOf(topic, id, timeNs)?.number ?? -1);
-  return { atMs, member, handler, event: { topic, id, timeNs, level, message } };
+  const message = String(changes.episodeOf(topic, id, timeNs)?.number ?? noEpisode);
+  return { atMs, member, handler: handlerPath, event: { topic, id, timeNs, level, message } };
 }
 
 /** Passes one observation to the judge, with the attempt or the stored event that it stands for. */

@@ -62,6 +62,8 @@ export function followFilm(
   listener(filmLine({ at: Date.now(), kind: 'past' }));
   const earliest = Date.now() - filmMs;
   const span = { since: Math.max(earliest, since ?? earliest), contextSince: earliest };
+
+  // The listeners are added before anything is awaited, so that they get exactly the lines that the files lack.
   const read = readFilm({ journal: labFiles.journal(dir), logs }, span, (text) => {
     if (isFollowed) listener(text);
   });
@@ -86,7 +88,7 @@ const chunkLength = 256 * 1024;
  * up most of what busy members report.
  */
 const filmedLine = /^\{"at":(\d+),"kind":"(state|change|observation)"(?!.*"kind":"data-received")/;
-/** Nearly all lines of a quiet lab. They explain nothing about a later moment, once its state is known. */
+/** Matches routine lines, which are nearly all that a quiet lab writes. They explain no later moment. */
 const routine = /"kind":"(?:change|probe-started|probe-acked|data-received|topics-synced)"/;
 const mostContextLines = 1_000;
 
@@ -152,11 +154,12 @@ async function readJournalTail(parts: readonly (OpenedFile | null)[], span: Film
   const replayed: string[] = [];
   const recent: string[] = [];
   let isBeforeFilm = false;
+  /** True once a complete state from before the film has been found. */
   let hasState = false;
 
   const needsContext = (at: number): boolean => at >= span.contextSince && context.length < mostContextLines;
 
-  const takeEarlier = (line: string, kind: string | undefined, at: number): void => {
+  const takeLineBeforeFilm = (line: string, kind: string | undefined, at: number): void => {
     if (kind === 'observation') {
       if (needsContext(at) && !routine.test(line)) context.push(line);
     } else if (!hasState) {
@@ -165,22 +168,25 @@ async function readJournalTail(parts: readonly (OpenedFile | null)[], span: Film
     }
   };
 
-  const readOn = true;
-  await eachLineFromEnd(parts, (line) => {
-    if (hasState && routine.test(line)) return readOn;
+  /** Returns whether older lines are still needed. */
+  const takeLine = (line: string): boolean => {
+    // Once the state is found, only context is missing, and routine lines give none.
+    if (hasState && routine.test(line)) return true;
 
     const [, time, kind] = filmedLine.exec(line) ?? [];
-    if (time === undefined) return readOn;
+    if (time === undefined) return true;
 
     const at = Number(time);
     const lacksContext = needsContext(at);
+    // All lines above the first early one count as early too, even if the clock has jumped.
     isBeforeFilm ||= at < span.since;
 
-    if (isBeforeFilm) takeEarlier(line, kind, at);
+    if (isBeforeFilm) takeLineBeforeFilm(line, kind, at);
     else recent.push(line);
     return lacksContext || !hasState;
-  });
+  };
 
+  await eachLineFromEnd(parts, takeLine);
   return { context: context.toReversed(), replayed: replayed.toReversed(), recent: recent.toReversed() };
 }
 

@@ -57,6 +57,7 @@ export async function readPast(journal: string): Promise<Past> {
     else if (entry.kind === 'alert') keepAlert(alerts, entry.alert);
     else entries.push(entry);
 
+    // Old entries are dropped in bulk, because copying the list for each line would be slow.
     if (entries.length >= 2 * keptChanges) entries = entries.slice(-keptChanges);
   };
 
@@ -75,9 +76,13 @@ function keepAlert(alerts: Map<string, AlertRecord>, alert: AlertRecord): void {
   const deliveriesBefore = alerts.get(alert.key)?.deliveries.length ?? 0;
   if (deliveriesBefore > alert.deliveries.length) return;
 
+  // A map keeps the order of insertion, so deleting the key first moves the record to the end.
   alerts.delete(alert.key);
   alerts.set(alert.key, alert);
-  if (alerts.size > keptAlerts) alerts.delete(alerts.keys().next().value ?? '');
+  if (alerts.size <= keptAlerts) return;
+
+  const [oldestKey = ''] = alerts.keys();
+  alerts.delete(oldestKey);
 }
 
 /**
@@ -103,19 +108,29 @@ function read(line: string): Dated | null {
 
 /** Replays journal entries and returns the member and fault changes that the UI would have received at the time. */
 export function changesOf(entries: readonly Dated[]): PastChange[] {
+  // Observations name other members by their IDs. Each also gives the ID and the name of its observer.
   const names = new Map<string, string>();
   for (const entry of entries) if (entry.kind === 'observation') names.set(entry.observation.observer, entry.member);
+
   const replay = new Replay((id) => names.get(id) ?? id);
   for (const entry of entries) replay.take(entry);
   return replay.changes.slice(-keptChanges);
 }
 
+const faultByState: Readonly<Partial<Record<ProcessState, ProcessFault>>> = {
+  crashed: 'crash',
+  frozen: 'freeze',
+  stopped: 'stop',
+};
+
+/** Tracks the members and faults through a series of journal entries, and collects each change in `changes`. */
 class Replay {
   readonly changes: PastChange[] = [];
   private readonly nameOf: (memberId: string) => string;
   private readonly members = new Map<string, LabMember>();
   private faults = new FaultRegistry();
   private inboxFaults: readonly ActiveFault[] = [];
+  /** The faults in the last change, as JSON. */
   private shownFaults = '[]';
 
   constructor(nameOf: (memberId: string) => string) {
@@ -148,7 +163,7 @@ class Replay {
     const { name, pid, state: process, since: processSince, reason, byFault } = info;
     this.showMember(at, name, (member) => ({ ...member, pid, process, processSince, reason, byFault }));
 
-    const fault = byFault ? faultOf[process] : undefined;
+    const fault = byFault ? faultByState[process] : undefined;
     if (fault !== undefined) this.faults.processFault(name, fault, processSince);
     else if (process === 'running') this.faults.processHealed(name);
     this.showFaults(at);
@@ -201,9 +216,3 @@ class Replay {
     this.changes.push({ at, change });
   }
 }
-
-const faultOf: Readonly<Partial<Record<ProcessState, ProcessFault>>> = {
-  crashed: 'crash',
-  frozen: 'freeze',
-  stopped: 'stop',
-};

@@ -57,22 +57,28 @@ function memberLine({ name, id, clusterState, gossip, rpc, views }: HostState['m
   return `${name} (${id ?? 'no ID'}): ${clusterState ?? 'unknown'}, gossip ${gossip}, RPC ${rpc}; believes: ${believes}`;
 }
 
+/** Matches a secret's name and its quoted value, such as `password = "x"` in TOML or `"token": "x"` in JSON. */
 const secretValue = new RegExp(String.raw`(${secretNames})"?\s*[:=]\s*"((?:[^"\\]|\\.)+)"`, 'gi');
+/** Matches the user and the password in a URL. */
 const login = /\/\/([^/\s"@:]*):([^/\s"@]+)@/g;
-const shortest = 4;
+const shortestSecretLength = 4;
 
 /** Returns a function that removes these secrets from any text, along with anything else that looks like a secret. */
 export function secretRemover(secrets: readonly string[]): (text: string) => string {
   // Replace longer secrets first, because one may contain another. Ignore very short ones, which could be part of any
   // word.
   const wanted = [...new Set(secrets.flatMap(spellings))]
-    .filter((secret) => secret.length >= shortest)
+    .filter((secret) => secret.length >= shortestSecretLength)
     .toSorted((a, b) => b.length - a.length);
-  return (text) =>
-    cleanText(wanted.reduce((rest, secret) => rest.replaceAll(secret, 'removed'), text)).replace(
-      secretValue,
-      (whole: string, _name: string, value: string) => whole.replace(value, 'removed'),
-    );
+
+  return (text) => {
+    const withoutKnown = wanted.reduce((rest, secret) => rest.replaceAll(secret, 'removed'), text);
+    return withoutNamedSecrets(cleanText(withoutKnown));
+  };
+}
+
+function withoutNamedSecrets(text: string): string {
+  return text.replace(secretValue, (whole: string, _name: string, value: string) => whole.replace(value, 'removed'));
 }
 
 /** Returns all secret values found in these TOML and JSON files. */
@@ -88,7 +94,7 @@ export async function readSecrets(files: readonly string[]): Promise<readonly st
  * The forms in which the secret might appear: as found, with backslash escapes decoded, URL-decoded and URL-encoded.
  */
 function spellings(secret: string): string[] {
-  const read = (decode: () => unknown): string => {
+  const tryDecoding = (decode: () => unknown): string => {
     try {
       return String(decode());
     } catch {
@@ -96,6 +102,6 @@ function spellings(secret: string): string[] {
     }
   };
 
-  const plain = read(() => JSON.parse(`"${secret}"`));
-  return [secret, plain, read(() => decodeURIComponent(secret)), encodeURIComponent(plain)];
+  const plain = tryDecoding(() => JSON.parse(`"${secret}"`));
+  return [secret, plain, tryDecoding(() => decodeURIComponent(secret)), encodeURIComponent(plain)];
 }
