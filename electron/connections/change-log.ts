@@ -3,15 +3,14 @@ import { appendFile } from 'node:fs/promises';
 import { hostname, userInfo } from 'node:os';
 import { tasksPath, wholeTasksPath } from '../../member/api/paths.ts';
 import { errorText } from '../../member/base/error-text.ts';
-import { placeholder } from '../../member/base/find-secrets.ts';
 import { formatVersions } from '../../member/base/format-version.ts';
-import { isSecretName } from '../../member/base/secret-names.ts';
 import { isObject } from '../../member/base/shape.ts';
 import type { ApiClient, Audit, Hidden, SentChange } from '../../member/api/client.ts';
 import type { ConnectionSettings, DefinitionName } from '../contract/connections.ts';
 import { fetchDefinition } from '../deploy/write/writer.ts';
 import { cleanText } from '../deploy/secrets.ts';
 import { redactDefinition, isHandler, type Definition } from '../deploy/definition.ts';
+import { withoutSecretHeaders } from './secret-headers.ts';
 
 interface Target {
   readonly member: string;
@@ -90,22 +89,4 @@ async function fetchRedacted(
   return withoutSecretHeaders(
     redactDefinition(isMasked ? { ...read.value, secretOptions: hidden.options } : read.value),
   );
-}
-
-/** Has the call up to its value, and the header's name. */
-const scriptHeader = /(\.header\(\s*'([^']*)'\s*,\s*)(?:'''[^]*?'''|'(?:\\'|[^'])*')/g;
-
-/** Nothing is restored from this log, so it can mask more headers than a copy or an export does. */
-function withoutSecretHeaders(definition: Definition): Definition {
-  if (!isHandler(definition)) {
-    const mask = (call: string, start: string, name: string) =>
-      isSecretName(name) ? `${start}'${placeholder}'` : call;
-    return { ...definition, script: definition.script.replace(scriptHeader, mask) };
-  }
-
-  const headers = definition.options?.['headers'];
-  if (!isObject(headers)) return definition;
-
-  const masked = Object.entries(headers).map(([name, value]) => [name, isSecretName(name) ? placeholder : value]);
-  return { ...definition, options: { ...definition.options, headers: Object.fromEntries(masked) } };
 }
