@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { labFiles } from '../lab/storage/lab-files.ts';
+import { draftCalls } from './calls/draft-calls.ts';
 import { findDamagedPlans, keepDamagedFiles } from './damaged-files.ts';
 
 function newHome() {
@@ -30,3 +31,16 @@ test("names a lab's damaged plan, and no other folder", async () => {
   writeFileSync(plan, '{');
   expect(await findDamagedPlans(home)).toEqual([expect.stringContaining(plan)]);
 });
+
+test.each(['{', '[{"script": "mine"}]', '{"version": 1, "drafts": ["mine"]}'])(
+  'names the drafts %s, and never overwrites them',
+  async (text) => {
+    const home = newHome();
+    const file = join(home, 'drafts.json');
+    writeFileSync(file, text);
+
+    expect(await keepDamagedFiles(home)).toEqual([expect.stringContaining(file)]);
+    await expect(draftCalls(file)['drafts.write']({ key: 'cpu', draft: 'new' })).rejects.toThrow(file);
+    expect(readFileSync(file, 'utf8')).toBe(text);
+  },
+);

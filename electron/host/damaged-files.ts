@@ -7,6 +7,7 @@ import { isObject } from '../../member/base/shape.ts';
 import { labFiles, readPlan } from '../lab/storage/lab-files.ts';
 import { savedJson } from '../system/saved-file.ts';
 import { writeWhole } from '../system/write-whole.ts';
+import { readDrafts } from './calls/draft-calls.ts';
 
 /** The app works without these, and writes them anew at the next change. */
 const replaceable = [
@@ -29,8 +30,8 @@ export async function keepDamagedFiles(home: string): Promise<readonly string[]>
     else if (!json.ok) sentences.push(json.error.message);
   }
 
-  const drafts = savedJson(join(home, 'drafts.json'), 'drafts', Infinity);
-  return drafts.ok ? sentences : [...sentences, leftAlone(drafts.error.message)];
+  const drafts = readDrafts(join(home, 'drafts.json'));
+  return drafts.ok ? sentences : [...sentences, leftAlone(drafts.error)];
 }
 
 /** The copy is named after its content, so it replaces no other, and a second start makes none. */

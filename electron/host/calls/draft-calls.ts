@@ -2,6 +2,7 @@
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { formatVersions } from '../../../member/base/format-version.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import { savedJson } from '../../system/saved-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';
@@ -30,8 +31,17 @@ export function draftCalls(file: string): CallGroup<'drafts'> {
 
 /** @throws HostFailure if the file can't be read. It holds somebody's work, so it is never replaced then. */
 function savedDrafts(file: string): Record<string, unknown> {
+  const drafts = readDrafts(file);
+  if (!drafts.ok) throw new HostFailure('refused', drafts.error);
+  return drafts.value;
+}
+
+/** The error begins with the file's path. */
+export function readDrafts(file: string): Result<Record<string, unknown>, string> {
   const json = savedJson(file, 'drafts', Infinity);
-  if (!json.ok) throw new HostFailure('refused', json.error.message);
-  const drafts = isObject(json.value) ? json.value['drafts'] : undefined;
-  return isObject(drafts) ? { ...drafts } : {};
+  if (!json.ok) return err(json.error.message);
+  if (json.value === undefined) return ok({});
+
+  const drafts = isObject(json.value) ? (json.value['drafts'] ?? {}) : null;
+  return isObject(drafts) ? ok({ ...drafts }) : err(`${file}: not a list of drafts`);
 }
