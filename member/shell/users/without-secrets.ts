@@ -39,6 +39,9 @@ function shownMember(key: string, value: unknown, kind: unknown, showsDigests: b
     case 'reason':
       if (kind === 'handler-set-aside') return hiddenText;
       return kind === 'health-warning' || kind === 'health-restored' ? withoutCause(value) : withoutSecrets(value);
+    // These are names from the script.
+    case 'never-found':
+      return undefined;
     // These are data, which such a user can't record either.
     case 'tested':
       return kind === 'change' ? undefined : withoutSecrets(value, showsDigests);
