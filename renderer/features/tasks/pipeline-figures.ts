@@ -85,14 +85,17 @@ function parseEdges(dot: string): readonly PipelineEdge[] {
   );
 }
 
+/** A node's name is its kind and then its number in the pipeline. The lookbehind only keeps the search fast. */
+const numberAtEnd = /(?<!\d)\d+$/;
+
 function nodeNumber(name: string): number {
-  return Number(/(?<!\d)\d+$/.exec(name)?.[0] ?? 0);
+  return Number(numberAtEnd.exec(name)?.[0] ?? 0);
 }
 
 const oddTitles: Readonly<Record<string, string>> = { influxdb_out: 'influxDBOut' };
 
 function titleOf(name: string): string {
-  const kind = name.replace(/(?<!\d)\d+$/, '');
+  const kind = name.replace(numberAtEnd, '');
   return oddTitles[kind] ?? kind.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase());
 }
 
@@ -105,12 +108,22 @@ function combineStats(byMember: readonly NodeStats[]): NodeStats {
     }
   }
 
-  // Each member's time is weighted by the points that it has collected.
-  const collected = total['collected'] ?? 0;
-  const spent = byMember.reduce((sum, stats) => sum + (stats['avg_exec_time_ns'] ?? 0) * (stats['collected'] ?? 0), 0);
-  const plainMean =
-    byMember.reduce((sum, stats) => sum + (stats['avg_exec_time_ns'] ?? 0), 0) / Math.max(1, byMember.length);
-  return { ...total, avg_exec_time_ns: collected === 0 ? plainMean : spent / collected };
+  return { ...total, avg_exec_time_ns: averageTimeNs(byMember) };
+}
+
+/** Each member's time is weighted by the points that it has collected. Without any points, all count the same. */
+function averageTimeNs(byMember: readonly NodeStats[]): number {
+  const hasPoints = byMember.some(({ collected = 0 }) => collected > 0);
+  let totalNs = 0;
+  let totalWeight = 0;
+
+  for (const { avg_exec_time_ns: ns = 0, collected = 0 } of byMember) {
+    const weight = hasPoints ? collected : 1;
+    totalNs += ns * weight;
+    totalWeight += weight;
+  }
+
+  return totalWeight === 0 ? 0 : totalNs / totalWeight;
 }
 
 /** For an alert node, its events. Another node without children has passed on what it has got. */
@@ -126,6 +139,7 @@ export function shortTime(ns: number): string {
   return `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${unit}`;
 }
 
+/** The counts of a pipeline's edges at one time. Rates are calculated from the samples of the last ten seconds. */
 export interface Sample {
   readonly atMs: number;
   readonly edges: readonly PipelineEdge[];

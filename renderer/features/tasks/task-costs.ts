@@ -35,13 +35,18 @@ export function growthOf(readings: readonly SeriesReading[], node: string): numb
   const last = counts.at(-1);
   if (first === undefined || last === undefined || last.atMs - first.atMs < shortestGrowthMs) return null;
 
-  // The growth is sustained if the count has risen in each part of the readings.
-  const marks = Array.from(
-    { length: growthParts + 1 },
-    (_, part) => counts[Math.round((part * (counts.length - 1)) / growthParts)]?.count ?? 0,
-  );
-  const grows = marks.every((count, index) => index === 0 || count > (marks[index - 1] ?? 0));
-  return grows ? ((last.count - first.count) * 60_000) / (last.atMs - first.atMs) : null;
+  if (!risesThroughout(counts.map(({ count }) => count))) return null;
+
+  const minuteMs = 60_000;
+  return ((last.count - first.count) * minuteMs) / (last.atMs - first.atMs);
+}
+
+/** Cuts the counts into equal parts, and says whether each part ends higher than it begins. */
+function risesThroughout(counts: readonly number[]): boolean {
+  const countAfter = (parts: number): number => counts[Math.round((parts * (counts.length - 1)) / growthParts)] ?? 0;
+
+  for (let part = 1; part <= growthParts; part++) if (countAfter(part) <= countAfter(part - 1)) return false;
+  return true;
 }
 
 /** How many points a `window` node keeps in memory. Null for other nodes. */

@@ -46,7 +46,7 @@ export function mergeTemplates(lists: ReadonlyMap<string, readonly ListedTemplat
   return mergeLists(lists, ({ script }) => withoutTrailingSpaces(script));
 }
 
-/** Strips trailing spaces from each line, so that comparisons ignore them. */
+/** Strips trailing spaces from each line, so that comparisons ignore them. The lookbehind keeps the search fast. */
 function withoutTrailingSpaces(script: string): string {
   return script.replace(/(?<![^\S\n])[^\S\n]+$/gm, '').trimEnd();
 }
@@ -66,14 +66,15 @@ function mergeLists<T extends { readonly id: string; readonly script: string }>(
 
   const rows = Array.from(copies, ([id, byMember]) => mergeCopies(id, byMember, versionOf));
   const named = rows.map((row) => ({ row, name: ruleNameOf(row.id, row.model.script).toLowerCase() }));
+  // This compares by character codes, so the order is the same in every locale.
   named.sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
   return named.map(({ row }) => row);
 }
 
 function mergeCopies<T>(id: string, byMember: ReadonlyMap<string, T>, versionOf: (item: T) => string): Row<T> {
-  const alike = [...grouped([...byMember.values()], versionOf).values()];
-  const [commonest = []] = alike.sort((a, b) => b.length - a.length);
-  const [model] = commonest;
+  const byVersion = grouped([...byMember.values()], versionOf);
+  const commonestFirst = [...byVersion.values()].sort((a, b) => b.length - a.length);
+  const model = commonestFirst[0]?.[0];
   if (model === undefined) throw new Error(`no member has ${id}`);
 
   const usual = versionOf(model);

@@ -68,13 +68,15 @@ export default function TasksScreen(): ReactElement {
 
 /** The React keys of task pages. A new task keeps its key when it is saved, and so its focus and scroll position. */
 function usePageKey() {
-  const [{ nextKey, savedTask, savedKey }, setKeys] = useState({ nextKey: 1, savedTask: '', savedKey: 0 });
+  // The tasks that were made on this screen, oldest first. Each new task's key has the number of its place in this list.
+  const [created, setCreated] = useState<readonly string[]>([]);
+  const keyOfNew = (place: number): string => `new ${place}`;
 
   return {
-    ofNewTask: `new ${nextKey}`,
-    ofSaved: (task: string | null) => (task === savedTask ? `new ${savedKey}` : task),
+    ofNewTask: keyOfNew(created.length),
+    ofSaved: (task: string | null) => (task === created.at(-1) ? keyOfNew(created.length - 1) : task),
     /** Gives the new task's key to the saved task that it has become. */
-    passOnTo: (task: string) => setKeys({ savedTask: task, savedKey: nextKey, nextKey: nextKey + 1 }),
+    passOnTo: (task: string) => setCreated([...created, task]),
   };
 }
 

@@ -80,9 +80,16 @@ export function useMemberCounters(task: TaskRow | undefined): MemberCounters {
   const member = isChoiceValid ? chosen : defaultMember;
   const live = usePipeline(task?.id ?? '', member === null ? holders : [member], 2_000);
 
+  return { live, holders, member, setMember, templateId: findTemplateId(task, live) };
+}
+
+/** Empty for a task without a template, and undefined while that is unknown. */
+function findTemplateId(task: TaskRow | undefined, live: LivePipeline | null): string | undefined {
+  if (task === undefined) return '';
+
+  const listedId = task.model['template-id'];
+  if (listedId !== undefined) return listedId;
+
   const [detail] = [...(live?.details.values() ?? [])].flatMap(({ value }) => value ?? []);
-  // The ID is empty for a task without a template, and undefined while that is unknown.
-  const idInDetails = detail && (detail['template-id'] ?? '');
-  const templateId = task === undefined ? '' : (task.model['template-id'] ?? idInDetails);
-  return { live, holders, member, setMember, templateId };
+  return detail === undefined ? undefined : (detail['template-id'] ?? '');
 }

@@ -1,4 +1,7 @@
-/** Describes series (tests-and-backtests.md) that make a rule fire and recover. This module has no side effects. */
+/**
+ * Describes series that make a rule fire and recover. A description gives each field a list of steps, such as
+ * `80 for 1m, to 4 over 5s, repeat` (see tests-and-backtests.md). This module has no side effects.
+ */
 import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import { seriesField, seriesKey } from '../../../member/base/series/read-series.ts';
 import { amountOf, isFromSums, secondsOf, type Rule } from './rule.ts';
@@ -10,21 +13,26 @@ export interface MadeUpSeries {
   readonly text: string;
 }
 
-/** The rule fires and recovers again and again. */
+/** One thing for the rule when it is OK, and one for when it is at its worst level. */
+type CalmAndBad<T> = Readonly<Record<'calm' | 'bad', T>>;
+
+/** A series with which the rule fires and recovers again and again. */
 export function madeUpSeries(rule: Rule): MadeUpSeries {
-  return writeSeries(rule, `${cycleSteps(rule)}, repeat`);
+  return describeSeries(rule, `${cycleSteps(rule)}, repeat`);
 }
 
-/** The rule fires until `end` replaces `raise`. Null if a steady value in a group of its own can't do that. */
+/** Two series: `raise` makes the rule fire, and `end` ends that. Null unless steady values in a new group can do it. */
 export function madeUpIncident(rule: Rule): Readonly<Record<'raise' | 'end', MadeUpSeries>> | null {
   // A group of its own needs a grouping tag (`each`) whose value the rule's filter (`only`) doesn't fix.
   const hasOwnGroup = rule.each.some((tag) => tag !== rule.only?.tag || rule.only.isNot === true);
   if (rule.kind !== 'threshold' || rule.take === 'count' || !hasOwnGroup) return null;
-  const [calm, bad] = calmAndBadSteps(rule);
-  return { raise: writeSeries(rule, `${bad}`), end: writeSeries(rule, `${calm}`) };
+
+  const { calm, bad } = calmAndBadSteps(rule);
+  return { raise: describeSeries(rule, bad), end: describeSeries(rule, calm) };
 }
 
-function writeSeries(rule: Rule, steps: string): MadeUpSeries {
+/** The series that the rule watches, with these steps for its field. */
+function describeSeries(rule: Rule, steps: string): MadeUpSeries {
   const { measurement, only, each } = rule;
   const field = rule.field || 'value';
   const groupTags = Object.fromEntries(each.map((tag) => [tag, 'made-up']));
@@ -47,19 +55,18 @@ function passingValue({ value, isNot }: NonNullable<Rule['only']>): string {
 
 const seconds = (duration: string): number => Math.ceil(secondsOf(duration));
 
-/** The step in which each second brings this value. */
+/** The step for a steady value. A running total rises by that value each second instead. */
 function steadyStep({ take, isCounter }: Rule, value: number): string {
   const text = formatFloatPlain(Number(value.toPrecision(12)));
   return isFromSums(take) && isCounter ? `0 rising ${value > 0 ? text : 0}/s` : text;
 }
 
-/** The steps in which the rule is calm, and in which it is at its worst. */
-function calmAndBadSteps(rule: Rule): readonly string[] {
+function calmAndBadSteps(rule: Rule): CalmAndBad<string> {
+  const { calm, bad } = rule.kind === 'relative' ? changingValues(rule) : crossingValues(rule);
+
   // A sum adds up one point for each second of the window.
-  const share = rule.take === 'sum' ? Math.max(1, seconds(rule.over)) : 1;
-  return (rule.kind === 'relative' ? changingValues(rule) : crossingValues(rule)).map((value) =>
-    steadyStep(rule, value / share),
-  );
+  const summedPoints = rule.take === 'sum' ? Math.max(1, seconds(rule.over)) : 1;
+  return { calm: steadyStep(rule, calm / summedPoints), bad: steadyStep(rule, bad / summedPoints) };
 }
 
 function cycleSteps(rule: Rule): string {
@@ -68,22 +75,22 @@ function cycleSteps(rule: Rule): string {
   if (rule.kind === 'deadman') return `1 for 10s, gap for ${2 * seconds(rule.silence) + 5}s`;
   if (rule.take === 'count') return `1 for ${hold}s, gap for ${hold}s`;
 
-  const [calm, bad] = calmAndBadSteps(rule);
+  const { calm, bad } = calmAndBadSteps(rule);
   if (rule.kind === 'relative') return `${calm} for ${seconds(rule.ago) + 2 * hold}s, ${bad} for ${hold}s`;
   if (isFromSums(rule.take)) return `${calm} for ${hold}s, ${bad} for ${hold}s`;
   return `${calm} for ${hold}s, to ${bad} over 5s, ${bad} for ${hold}s, to ${calm} over 5s`;
 }
 
 /** A value before and after a change that fires. From 100, a change is the same as a number and as a percentage. */
-function changingValues({ changes, direction }: Rule): readonly number[] {
-  const by = 1.5 * Math.max(changes.warn ?? 0, changes.crit ?? 0, 10);
-  return [100, direction === 'down' ? 100 - by : 100 + by];
+function changingValues({ changes, direction }: Rule): CalmAndBad<number> {
+  const ampleChange = 1.5 * Math.max(changes.warn ?? 0, changes.crit ?? 0, 10);
+  return { calm: 100, bad: direction === 'down' ? 100 - ampleChange : 100 + ampleChange };
 }
 
 /** A value that reaches no level, and one that reaches the worst. */
-function crossingValues(rule: Rule): readonly number[] {
+function crossingValues(rule: Rule): CalmAndBad<number> {
   const limits = (['warn', 'crit'] as const).flatMap((level) => amountOf(rule, level) ?? []);
-  if (limits.length === 0) return [10, 90];
+  if (limits.length === 0) return { calm: 10, bad: 90 };
 
   const low = Math.min(...limits);
   const high = Math.max(...limits);
@@ -91,10 +98,10 @@ function crossingValues(rule: Rule): readonly number[] {
   const staysBelow100 = unitOf(rule) === ' %' && high < 100;
   const above = staysBelow100 ? (high + 100) / 2 : high + margin(high);
 
-  const values = [low - margin(low), above, (low + high) / 2, ...limits];
+  const candidates = [low - margin(low), above, (low + high) / 2, ...limits];
   const worst = amountOf(rule, 'crit') === null ? 'warn' : 'crit';
-  return [
-    values.find((value) => !isReached(rule, 'warn', value) && !isReached(rule, 'crit', value)) ?? low,
-    values.find((value) => isReached(rule, worst, value)) ?? high,
-  ];
+  return {
+    calm: candidates.find((value) => !isReached(rule, 'warn', value) && !isReached(rule, 'crit', value)) ?? low,
+    bad: candidates.find((value) => isReached(rule, worst, value)) ?? high,
+  };
 }

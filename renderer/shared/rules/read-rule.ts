@@ -34,6 +34,8 @@ export function readRule(statements: readonly StatementNode[], base: Rule): Rule
   };
 
   const kind = readKind(calls);
+
+  // Only a rule that tests each point has this. Any other one names its field in the node of its calculation.
   const pointField = kind === 'threshold' ? requiredField(calls) : undefined;
 
   // What the rule calculates. Undefined if the script has no calculation, as in a deadman.
@@ -41,9 +43,6 @@ export function readRule(statements: readonly StatementNode[], base: Rule): Rule
   const canBeUnaligned = kind === 'threshold' && take !== 'ratio' && take !== 'point';
   const canBeCounter = take !== undefined && isFromSums(take);
   const hasCall = (name: string): boolean => argsOf(name) !== undefined;
-
-  // A ratio's script sums its divisor first.
-  const [whole] = calls.find(({ name }) => name === 'sum')?.args ?? [];
 
   const rule: Rule = {
     ...base,
@@ -56,7 +55,7 @@ export function readRule(statements: readonly StatementNode[], base: Rule): Rule
     each: (argsOf('groupBy') ?? []).flatMap((arg) => (arg.kind === 'string' ? [arg.value] : [])),
     take: take ?? base.take,
     field: take === undefined ? base.field : text(nodeOf(take), pointField ?? ''),
-    whole: take === 'ratio' && whole?.kind === 'string' ? whole.value : base.whole,
+    whole: take === 'ratio' ? (readDivisor(calls) ?? base.whole) : base.whole,
     isCounter: canBeCounter ? hasCall('difference') : base.isCounter,
     over: duration('period', base.over),
     every: duration('every', base.every),
@@ -103,6 +102,12 @@ function readCalculation(calls: readonly CallNode[]): Calculation | undefined {
 
   // Any other calculation has the name of its node.
   return calculations.find((name) => named(name).length > 0);
+}
+
+/** A ratio's script sums its divisor first. */
+function readDivisor(calls: readonly CallNode[]): string | undefined {
+  const [field] = calls.find(({ name }) => name === 'sum')?.args ?? [];
+  return field?.kind === 'string' ? field.value : undefined;
 }
 
 function callsIn(node: StatementNode): readonly CallNode[] {

@@ -135,15 +135,13 @@ function levelLines(rule: Rule): string {
     .join('');
 }
 
-/** Adds the fields `rounded` and `limit`, if the message shows them. The value gets two decimals, or more for small limits. */
+/** Adds the fields `rounded` and `limit`, if the message shows them. */
 function shownFields(rule: Rule): string {
   const used = usedLevels(rule);
   const areInMessage = /\.Fields "(?:rounded|limit)"/.test(rule.message);
   if (used.length === 0 || !areInMessage) return '';
 
-  const smallest = Math.min(1, ...used.map((level) => Math.abs(amountOf(rule, level) || 1)));
-  const decimals = Math.min(12, 2 - Math.floor(Math.log10(smallest)));
-  const scale = floatText(10 ** decimals);
+  const scale = floatText(10 ** shownDecimals(rule));
   const rounded = `floor(float(${comparedField(rule)}) * ${scale} + 0.5) / ${scale}`;
   const limit = used.length === 1 ? used[0] : `if(${breach(rule, 'crit')}, crit, warn)`;
   return `    ${evalNode(rounded, limit)}
@@ -152,12 +150,21 @@ function shownFields(rule: Rule): string {
 `;
 }
 
+const mostDecimals = 12;
+
+/** Two decimals, or more if a threshold between 0 and 1 needs them to show three digits. */
+function shownDecimals(rule: Rule): number {
+  const sizes = usedLevels(rule).map((level) => Math.abs(amountOf(rule, level) ?? 0));
+  const smallest = Math.min(1, ...sizes.filter((size) => size > 0));
+  return Math.min(mostDecimals, 2 - Math.floor(Math.log10(smallest)));
+}
+
 function floatText(value: number): string {
   const text = formatFloatPlain(value);
   return text.includes('.') ? text : `${text}.0`;
 }
 
-/** The statements that compute the field `value`. The last one begins with `assignment`. */
+/** The statements that compute the field `value`. `assignment`, such as `var now = `, goes before the last one. */
 function valueNodes(rule: Rule, { assignment } = { assignment: '' }): string {
   const { take, field, whole, over } = rule;
   const stream = `stream\n${fromNode(rule)}`;
@@ -194,7 +201,10 @@ ${valueNode('100.0 * float("part.value") / float("whole.value")')}`;
 
 const hasCounters = ({ kind, take, isCounter }: Rule): boolean => kind !== 'deadman' && isFromSums(take) && isCounter;
 
-/** Each series counts for itself, so the rule's groups are formed afterwards. A fall means that a counter was reset. */
+/**
+ * Turns a running total into its increases, and drops the fall after a reset. Each series has a total of its own, so
+ * `fromNode` groups by all tags, and the rule's groups are formed only here.
+ */
 function increaseNodes({ each: groupTags }: Rule, field: string): string {
   return `    |difference(${quoted(field)})
         .as(${quoted(field)})

@@ -153,30 +153,33 @@ export function followingLimits({ warn, crit }: Rule['limits']): Rule['limits'] 
   return crit.value === null ? { warn, crit: { ...crit, is: warn.is } } : { warn, crit };
 }
 
-/** Changes the rule's times, and with them how often it is tested. */
+/** Changes the rule's times, and with them its test interval, `every`. */
 export function withTimes(rule: Rule, times: Partial<Pick<Rule, 'over' | 'ago'>>): Rule {
-  return withFittingStep({ ...rule, ...times });
+  return withFittingInterval({ ...rule, ...times });
 }
 
-/** Chooses how often the rule is tested. Consecutive windows overlap, if whole seconds allow. */
-export function withFittingStep(rule: Rule): Rule {
-  const seconds = secondsOf(rule.over);
-  const half = seconds % 2 === 0 && seconds > 0 ? durationOf(seconds / 2) : rule.over;
-  return { ...rule, every: rule.kind === 'relative' ? dividingStep(rule.ago, half) : half };
+/** Sets the test interval to half a window, so that windows overlap. If that is no whole second, it is a whole window. */
+export function withFittingInterval(rule: Rule): Rule {
+  const windowSeconds = secondsOf(rule.over);
+  const canBeHalved = windowSeconds % 2 === 0 && windowSeconds > 0;
+  const preferred = canBeHalved ? durationOf(windowSeconds / 2) : rule.over;
+  return { ...rule, every: rule.kind === 'relative' ? dividingInterval(rule.ago, preferred) : preferred };
 }
 
-/** Whether a window of a relative rule ends exactly `ago` before each other one. */
-export function hasDividingStep({ ago, every }: Pick<Rule, 'ago' | 'every'>): boolean {
-  return Math.round(1e6 * secondsOf(ago)) % Math.round(1e6 * secondsOf(every)) === 0;
+/** A relative rule compares two windows that end exactly `ago` apart, so its test interval must divide `ago`. */
+export function hasDividingInterval({ ago, every }: Pick<Rule, 'ago' | 'every'>): boolean {
+  // Whole microseconds divide exactly, which fractions of a second don't.
+  const microseconds = (duration: string): number => Math.round(1e6 * secondsOf(duration));
+  return microseconds(ago) % microseconds(every) === 0;
 }
 
-/** The longest step up to `longest` that divides `ago`. */
-function dividingStep(ago: string, longest: string): string {
-  if (hasDividingStep({ ago, every: longest })) return longest;
+/** The longest test interval up to `longest` that divides `ago`. */
+function dividingInterval(ago: string, longest: string): string {
+  if (hasDividingInterval({ ago, every: longest })) return longest;
 
   const agoSeconds = secondsOf(ago);
-  for (let step = Math.floor(Math.min(agoSeconds, secondsOf(longest))); step >= 1; step--)
-    if (agoSeconds % step === 0) return durationOf(step);
+  for (let seconds = Math.floor(Math.min(agoSeconds, secondsOf(longest))); seconds >= 1; seconds--)
+    if (agoSeconds % seconds === 0) return durationOf(seconds);
   return ago;
 }
 
@@ -189,14 +192,16 @@ export function withKind(rule: Rule, kind: RuleKind): Rule {
   const isUsual = [usualMessages[rule.kind], plainMessage].includes(rule.message);
   const take = kind === 'relative' && rule.take === 'point' ? 'mean' : rule.take;
   const changed = { ...rule, kind, take, message: isUsual ? usualMessages[kind] : rule.message };
-  return kind === rule.kind ? changed : withFittingStep(changed);
+  return kind === rule.kind ? changed : withFittingInterval(changed);
 }
 
-/** Until a threshold is entered, the comparisons follow the field: little is bad for what is free, and much for the rest. */
+/** Sets the field. Until a threshold is entered, its name also decides whether the rule fires on low or on high values. */
 export function withField(rule: Rule, field: string): Rule {
   const { warn, crit } = rule.limits;
   if (warn.value !== null || crit.value !== null) return { ...rule, field };
-  const limit: Limit = { is: /idle|free|avail|remain|expiry/i.test(field) ? '<' : '>', value: null };
+
+  const isLowBad = /idle|free|avail|remain|expiry/i.test(field);
+  const limit: Limit = { is: isLowBad ? '<' : '>', value: null };
   return { ...rule, field, limits: { warn: limit, crit: limit } };
 }
 

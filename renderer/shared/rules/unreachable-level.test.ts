@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withFittingStep, freshRule, type Limit, type Rule } from './rule.ts';
+import { withFittingInterval, freshRule, type Limit, type Rule } from './rule.ts';
 import { findProblems } from '../../../member/authoring/check/check-script.ts';
 import { ruleOf, scriptOf } from './rule-script.ts';
 import { oppositeLevels, unreachableLevel } from './unreachable-level.ts';
@@ -59,9 +59,9 @@ test('a saved change rule whose step does not divide its time opens with a warni
 
   expect(unreachableLevel(opened)).toMatch(/never be reached, because it compares each window with itself/);
   expect(unreachableLevel({ ...opened, ago: '45s' })).toMatch(/doesn’t compare with the value from 45 s earlier/);
-  expect([withFittingStep(opened).every, unreachableLevel(withFittingStep(opened))]).toEqual(['10s', null]);
+  expect([withFittingInterval(opened).every, unreachableLevel(withFittingInterval(opened))]).toEqual(['10s', null]);
   expect(findProblems(scriptOf(saved))).toMatchObject([{ rule: 'no-change', severity: 'note' }]);
-  expect(findProblems(scriptOf(withFittingStep(opened)))).toEqual([]);
+  expect(findProblems(scriptOf(withFittingInterval(opened)))).toEqual([]);
 });
 
 test('opposite comparisons may be a band, so they get only a note', () => {

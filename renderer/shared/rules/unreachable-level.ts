@@ -1,6 +1,14 @@
 /** Finds a level that a rule can never reach. This module has no side effects. */
 import { spaced } from './rule-words.ts';
-import { amountOf, hasDividingStep, nodeOf, secondsOf, type Comparison, type Rule, type RuleLevel } from './rule.ts';
+import {
+  amountOf,
+  hasDividingInterval,
+  nodeOf,
+  secondsOf,
+  type Comparison,
+  type Rule,
+  type RuleLevel,
+} from './rule.ts';
 import { isPercentage } from '../../../member/authoring/drill/real-series.ts';
 
 const comparers: Readonly<Record<Comparison, (value: number, limit: number) => boolean>> = {
@@ -16,7 +24,7 @@ const levelNames = { warn: 'WARNING', crit: 'CRITICAL' } as const;
 
 /** A sentence that says which level is out of reach, and why. Null if the rule can reach all of its levels. */
 export function unreachableLevel(rule: Rule): string | null {
-  if (rule.kind === 'relative' && !hasDividingStep(rule)) return stepProblem(rule);
+  if (rule.kind === 'relative' && !hasDividingInterval(rule)) return intervalProblem(rule);
 
   const levels = (['warn', 'crit'] as const).filter((level) => amountOf(rule, level) !== null);
   const limits = levels.flatMap((level) => amountOf(rule, level) ?? []);
@@ -33,8 +41,8 @@ export function unreachableLevel(rule: Rule): string | null {
   return 'WARNING can never be reached, because every such value is already CRITICAL. Check the comparisons, or swap the numbers.';
 }
 
-/** The join rounds the earlier window's time to a whole step. */
-function stepProblem({ ago, every }: Rule): string {
+/** For a relative rule whose test interval doesn't divide `ago`. Its script then rounds `ago` to whole intervals. */
+function intervalProblem({ ago, every }: Rule): string {
   const cause = `It is tested every ${spaced(every)}, which doesn’t divide ${spaced(ago)}.`;
   const roundsToZero = 2 * secondsOf(ago) < secondsOf(every);
   return roundsToZero

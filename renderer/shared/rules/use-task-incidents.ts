@@ -10,15 +10,17 @@ import { useActions } from '../app/use-actions.tsx';
 import { realSeries } from './series-steps.ts';
 import { incidentFor, measurementsOf, type TaskIncident } from './task-incident.ts';
 
-/** The incidents that this window has started, by their data. They outlast a change of screens. */
+/** The incidents that this window has started, by their series' name and text. They outlast a change of screens. */
 const started = new Map<string, TaskIncident>();
+const seriesId = (name: string, text: string): string => name + text;
+
 const recentSeconds = 120;
 const mostTriedTasks = 5;
 
 interface Refusal {
   readonly why: string;
   /** True if the lab has found no data for this task, so that another task is worth a try. */
-  readonly isOfTask: boolean;
+  readonly isTaskUnsuitable: boolean;
 }
 
 /** The tasks of the members that can be read. A task is listed twice if it is enabled on some of them only. */
@@ -45,37 +47,30 @@ export function useTaskIncidents() {
   const isPaused = useHost(({ data }) => data.hosts.length > 0 && data.writing.at(-1)?.until !== null);
   const written = useHost((host) => host.series);
   const isFollowing = useHost(({ data }) => data.following?.ended === null);
-  const open = (written ?? []).flatMap(({ name, text }) => started.get(name + text) ?? []);
+  const open = (written ?? []).flatMap(({ name, text }) => started.get(seriesId(name, text)) ?? []);
 
   /** Finds data that makes the task fire, and has the lab write it. Returns why it can't, or null. */
   const start = async (task: ListedTask, tasks: readonly ListedTask[]): Promise<Refusal | null> => {
     const recent = await bridge.request('data.recent', { seconds: recentSeconds, measurements: measurementsOf(task) });
-    if (!recent.ok) return { why: `the lab’s data could not be read: ${recent.error.message}`, isOfTask: false };
+    if (!recent.ok)
+      return { why: `the lab’s data could not be read: ${recent.error.message}`, isTaskUnsuitable: false };
 
     const incident = incidentFor(task, { tasks, series: realSeries(recent.value.writes), isFollowing });
-    if (!incident.ok) return { why: incident.error, isOfTask: true };
+    if (!incident.ok) return { why: incident.error, isTaskUnsuitable: true };
 
     const { name, raise: text, place } = incident.value;
-    started.set(name + text, incident.value);
+    started.set(seriesId(name, text), incident.value);
     const answer = await bridge.request('data.series', { name, text, db: place.db, rp: place.rp });
-    return answer.ok ? null : { why: answer.error.message, isOfTask: false };
+    return answer.ok ? null : { why: answer.error.message, isTaskUnsuitable: false };
   };
 
-  /** Makes the first of `wanted` fire for which data is found. Returns false if there is none, and nothing has been said. */
+  /** Tries the `wanted` tasks in turn, and shows a note on the first suitable one. Returns false if none is suitable. */
   const raise = async (wanted: readonly ListedTask[], tasks: readonly ListedTask[]): Promise<boolean> => {
     for (const task of wanted.slice(0, mostTriedTasks)) {
       const refusal = await start(task, tasks);
-      if (refusal?.isOfTask === true) continue;
+      if (refusal?.isTaskUnsuitable === true) continue;
 
-      showNote(
-        refusal === null
-          ? {
-              title: 'The lab simulates data for this alert.',
-              text: 'It fires as soon as the rule’s own times allow. Data lists the simulated series.',
-            }
-          : { title: 'Could not simulate data for this alert.', original: refusal.why, tone: 'bad' },
-      );
-
+      announceStart(refusal);
       return true;
     }
     return false;
@@ -95,7 +90,7 @@ export function useTaskIncidents() {
     return refusal && cannot(refusal.why);
   };
 
-  /** Replaces the incident's series with its calm one. Without one, null stops the series. */
+  /** Replaces the incident's series with its calm one, or stops the series if it has none. */
   const end = async ({ name, place, end: calm }: TaskIncident): Promise<void> => {
     const settings = { ...place, seconds: calm?.seconds };
     const isEnded = await actions.writeSeries(name, calm?.text ?? null, settings);
@@ -108,4 +103,14 @@ export function useTaskIncidents() {
   };
 
   return { open, isFollowing, raise, raiseTask, end };
+}
+
+function announceStart(refusal: Refusal | null): void {
+  if (refusal !== null)
+    return showNote({ title: 'Could not simulate data for this alert.', original: refusal.why, tone: 'bad' });
+
+  showNote({
+    title: 'The lab simulates data for this alert.',
+    text: 'It fires as soon as the rule’s own times allow. Data lists the simulated series.',
+  });
 }

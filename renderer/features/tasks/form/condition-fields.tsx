@@ -5,11 +5,11 @@ import {
   amountOf,
   calculations,
   comparisons,
-  hasDividingStep,
+  hasDividingInterval,
   isFromSums,
   percentileOf,
   withAmount,
-  withFittingStep,
+  withFittingInterval,
   withKind,
   withTimes,
   type Comparison,
@@ -65,19 +65,20 @@ const conditions: readonly Condition[] = [
   { value: 'silent', name: 'not arriving', apply: (rule) => withKind(rule, 'deadman') },
 ];
 
-/** Empty if the two levels compare in different ways. */
+/** The value of *Is* while the two levels compare in different ways. */
+const mixedCondition = '';
+
 function chosenCondition({ kind, direction, limits: { warn, crit } }: Rule): string {
   if (kind !== 'threshold') return kind === 'deadman' ? 'silent' : direction;
   if (warn.value === null) return crit.is;
-  return crit.value === null || warn.is === crit.is ? warn.is : '';
+  return crit.value === null || warn.is === crit.is ? warn.is : mixedCondition;
 }
 
-/** `step` is how much one key press changes a threshold. */
+/** `known` are the measurements in the data, and `step` is how much one key press changes a threshold. */
 export function ConditionFields(props: RulePartProps & { readonly step: number }): ReactElement {
   const { rule, set, known, step } = props;
-  const value = chosenCondition(rule);
-  const isMixed = value === '';
-  const hasValue = rule.kind !== 'deadman';
+  const chosen = chosenCondition(rule);
+  const testsValues = rule.kind !== 'deadman';
   const measurement = measurementOf(rule, known);
   const otherFields = (measurement?.fields ?? []).filter((field) => field !== rule.field);
 
@@ -91,7 +92,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
 
   return (
     <>
-      {hasValue && (
+      {testsValues && (
         <div className="grid auto-cols-fr grid-flow-col gap-4">
           <SelectField
             label="When the"
@@ -105,12 +106,14 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
         </div>
       )}
       <SelectField
-        label={hasValue ? 'Is' : 'When the data is'}
-        value={value}
-        options={isMixed ? [{ value, name: 'compared for each level' }, ...conditions] : conditions}
+        label={testsValues ? 'Is' : 'When the data is'}
+        value={chosen}
+        options={
+          chosen === mixedCondition ? [{ value: chosen, name: 'compared for each level' }, ...conditions] : conditions
+        }
         onChange={(next) => set(conditions.find((condition) => condition.value === next)?.apply(rule) ?? {})}
       />
-      {hasValue ? (
+      {testsValues ? (
         (['warn', 'crit'] as const).map((level) => (
           <NumberInput
             key={level}
@@ -125,7 +128,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
       ) : (
         <DurationChoice label="For" value={rule.silence} onChange={(silence) => set({ silence })} />
       )}
-      {hasValue && rule.take === 'ratio' && (
+      {testsValues && rule.take === 'ratio' && (
         <NameField
           label={`Divide ${rule.field || 'it'} by`}
           value={rule.whole}
@@ -133,7 +136,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
           onChange={(whole) => setCalculation('ratio', whole)}
         />
       )}
-      {hasValue && <RareFields {...props} />}
+      {testsValues && <RareFields {...props} />}
       <LevelWarnings {...props} />
     </>
   );
@@ -149,9 +152,9 @@ function LevelWarnings({ rule, set }: RulePartProps): ReactElement {
       <p role="status" aria-label="Unreachable level" className="col-span-full text-xs text-suspect empty:hidden">
         {unreachable}
       </p>
-      {rule.kind === 'relative' && !hasDividingStep(rule) && (
-        <Button className="col-span-full justify-self-start" onClick={() => set(withFittingStep(rule))}>
-          Test it every {spaced(withFittingStep(rule).every)}
+      {rule.kind === 'relative' && !hasDividingInterval(rule) && (
+        <Button className="col-span-full justify-self-start" onClick={() => set(withFittingInterval(rule))}>
+          Test it every {spaced(withFittingInterval(rule).every)}
         </Button>
       )}
       {opposite !== null && (

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { ruleId } from '../../../../electron/contract/shipped-rules.ts';
 import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
-import { literalRows, thresholdVar, varSections, withLiterals, withTyped } from './literal-vars.ts';
+import { literalRows, withLiterals, withTyped } from './literal-vars.ts';
+import { thresholdVar, varSections } from './var-sections.ts';
 
 const script = `// Größe
 var crit = 92 // in percent

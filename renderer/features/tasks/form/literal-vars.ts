@@ -1,11 +1,9 @@
 /** Reads the vars of a script that have a literal value, and replaces one such literal. This module has no side effects. */
-import type { Threshold } from '../../../../member/base/rule-view.ts';
 import { ScriptText } from '../../../../member/pipeline/check/script-text.ts';
 import { partsOf } from '../../../../member/pipeline/graph/node-lambdas.ts';
 import type { Node, StatementNode } from '../../../../member/tick/syntax/node.ts';
 import { parseScript } from '../../../../member/tick/syntax/parser.ts';
 import type { ScriptVar } from '../../../shared/api/tasks.ts';
-import { thresholdWords } from '../../../shared/rule-view/view-words.ts';
 import { stringLiteral } from '../../../shared/rules/tick-literals.ts';
 import { templateRows, textOf, type TemplateRow } from './template-vars.ts';
 
@@ -15,8 +13,6 @@ export interface LiteralVar extends ScriptVar {
   readonly from: number;
   readonly to: number;
 }
-
-export type VarSection = 'Thresholds and times' | 'Data' | 'Alert';
 
 export function literalVars(script: string): readonly LiteralVar[] {
   const program = parseScript(script);
@@ -123,13 +119,18 @@ function findVar(script: string, name: string): LiteralVar | undefined {
 
 function writeLiteral({ type, value }: Pick<ScriptVar, 'type' | 'value'>): string | null {
   if (type === 'string') return stringLiteral(String(value));
-  if (type === 'regex') return `/${String(value).replace(/\\.|\//g, (match) => (match === '/' ? '\\/' : match))}/`;
+  if (type === 'regex') return `/${escapeSlashes(String(value))}/`;
   if (type === 'lambda') return `lambda: ${String(value).trim()}`;
   if (type === 'star') return '*';
   if (type !== 'list') return textOf({ type, value });
 
   const items = (value as readonly ScriptVar[]).map(writeLiteral);
   return items.includes(null) ? null : `[${items.join(', ')}]`;
+}
+
+/** Leaves a slash that is already escaped as it is. */
+function escapeSlashes(pattern: string): string {
+  return pattern.replace(/\\.|\//g, (match) => (match === '/' ? '\\/' : match));
 }
 
 /** The script with these values in place of its own. Those that are not valid are left out. */
@@ -154,74 +155,7 @@ export function literalRows(script: string, typed: Readonly<Record<string, strin
   });
 }
 
-const conditionCalls =
-  /^((crit|warn|info)(Reset)?|state(Duration|Count)|deadman|period(Count)?|every(Count)?|offset|shift)$/;
-
-/** Where each var is used, also through other vars. Those that only other calls use have no section. */
-export function varSections(script: string): ReadonlyMap<string, VarSection> {
-  const program = parseScript(script);
-  const statements = program.ok ? program.value.statements : [];
-  const values = new Map(
-    statements.flatMap((statement) =>
-      statement.kind === 'declaration' ? [[statement.name.name, statement.value] as const] : [],
-    ),
-  );
-  const sections = new Map<string, VarSection>();
-
-  /** Puts the vars in an argument into a section, and then the vars that those are made of. The first section stays. */
-  const mark = (node: Node, section: VarSection): void => {
-    for (const part of node.kind === 'list' ? node.items : partsOf(node)) {
-      if (part.kind !== 'identifier' || sections.has(part.name)) continue;
-
-      sections.set(part.name, section);
-      const value = values.get(part.name);
-      if (value !== undefined && value.kind !== 'chain') mark(value, section);
-    }
-  };
-
-  for (const { node, call, args } of nodeCalls(statements)) {
-    const section = sectionOf(node, call);
-    if (section !== undefined) for (const arg of args) mark(arg, section);
-  }
-
-  return sections;
-}
-
-/** The calls that make nodes, such as `|from()`, and those of their properties. Each comes with its node's name. */
-function* nodeCalls(statements: readonly StatementNode[]) {
-  const calls = statements.flatMap((statement) => partsOf(statement)).filter((part) => part.kind === 'call');
-  let node = '';
-
-  for (const { callKind, name, args } of calls) {
-    if (callKind === 'chain') node = name;
-    if (callKind !== 'global') yield { node, call: name, args };
-  }
-}
-
-function sectionOf(node: string, call: string): VarSection | undefined {
-  if (conditionCalls.test(call)) return 'Thresholds and times';
-  if (call === 'message' || call === 'topic') return 'Alert';
-
-  const isSource = ['from', 'query'].includes(node) && call === 'measurement';
-  return isSource || ['where', 'groupBy', 'query'].includes(call) ? 'Data' : undefined;
-}
-
-/** The var that a threshold comes from. Undefined if several could be it. */
-export function thresholdVar(
-  rows: readonly TemplateRow[],
-  script: string,
-  { level, value }: Threshold,
-): TemplateRow | undefined {
-  const sections = varSections(script);
-  const candidates = rows.filter(
-    ({ name, type, text }) => ['int', 'float'].includes(type) && Number(text) === value && sections.has(name),
-  );
-  const named = candidates.filter(({ name }) => name.toLowerCase().includes(thresholdWords[level]));
-  const [only, ...others] = named.length > 0 ? named : candidates;
-  return others.length === 0 ? only : undefined;
-}
-
-/** The script after a text was typed into a var's field. The saved value comes back exactly as it was written. */
+/** The script after a text was typed into a var's field. A value that the `saved` script has gets its spelling back. */
 export function withTyped(script: string, saved: string, name: string, text: string): string {
   const changed = withLiterals(script, literalRows(script, { [name]: text }));
   const now = findVar(changed, name);

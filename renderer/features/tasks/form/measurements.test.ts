@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { ruleOf, scriptOf } from '../../../shared/rules/rule-script.ts';
 import { freshRule, withAmount } from '../../../shared/rules/rule.ts';
-import { groupingsOf, measurementsIn, takeFor, withMeasurement } from './measurements.ts';
+import { groupingsOf, takeFor, withMeasurement } from './measurements.ts';
+import { measurementsIn } from './tally-measurements.ts';
 
 const known = (...lines) => measurementsIn([{ place: { db: 'app', rp: 'autogen' }, points: lines.join('\n') }])[0];
 

@@ -1,8 +1,5 @@
-/** Discovers the measurements, fields and tags in the data, so that a form can offer them. */
+/** What a rule's form knows about a measurement, and what it proposes for it. This module has no side effects. */
 import type { StoredMeasurement } from '../../../../electron/contract/requests.ts';
-import { hasValue, type Block } from '../../../../member/influx/block.ts';
-import { LineProtocolParser } from '../../../../member/influx/line-protocol/parse.ts';
-import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
 import { withField, type Rule } from '../../../shared/rules/rule.ts';
 
 export interface KnownMeasurement {
@@ -18,34 +15,6 @@ export interface KnownMeasurement {
   readonly counters: readonly string[];
   /** All values for each tag, keyed by tag name. */
   readonly tags: ReadonlyMap<string, readonly string[]>;
-}
-
-/**
- * Lists the measurements, those with the most points first. A write that contains an invalid line is ignored, because
- * members reject it too.
- */
-export function measurementsIn(writes: readonly PreviewWrite[]): readonly KnownMeasurement[] {
-  const parser = new LineProtocolParser();
-  const encoder = new TextEncoder();
-  const tallies = new Map<string, Tally>();
-
-  for (const { place, points } of writes) {
-    if (place === undefined || typeof points !== 'string') continue;
-
-    const { db, rp } = place;
-    const request = { database: db, retentionPolicy: rp, precision: 'n', nowNs: 0n } as const;
-    const body = parser.parse(encoder.encode(points), request);
-    if (!body.ok) continue;
-
-    for (const block of body.value.blocks) {
-      const key = JSON.stringify([db, rp, block.name]);
-      const tally = tallies.get(key) ?? { db, rp, name: block.name, points: 0, fields: new Map(), tags: new Map() };
-      tallies.set(key, tally);
-      countBlock(tally, block);
-    }
-  }
-
-  return [...tallies.values()].toSorted((a, b) => b.points - a.points).map(summarise);
 }
 
 /** Adds the measurements of which only the names are known. */
@@ -71,10 +40,11 @@ export function measurementOf(rule: Rule, known: readonly KnownMeasurement[]): K
   return known.find(({ name, db, rp }) => name === rule.measurement && db === rule.db && rp === rule.rp);
 }
 
+/** Matches the name of a field that holds a duration. */
 const latency = /latency|duration|elapsed|response_?time|(^|_)([mun]s|millis|micros|nanos|secs?|seconds|took|rtt)$/i;
 /** A tag with more values names users or requests, which nobody wants one alert each for. */
 const mostGroups = 50;
-/** What people usually alert on, and for each of which, with the most likely first. */
+/** The fields that people usually alert on, and the tags that they group by. The most likely come first. */
 const usualFields = [latency, /error|fail/i];
 const usualTags = [/endpoint|route|handler|operation|^ur[il]$/i, /^host$/, /^path$/];
 
@@ -86,6 +56,8 @@ export function withMeasurement(rule: Rule, measurement: KnownMeasurement): Rule
   const totalTag = findTotalTag(measurement);
   const groupTag = proposeGroupTag([...measurement.tags].filter(([tag]) => tag !== totalTag));
   const field = likeliest(measurement.fields, usualFields) ?? '';
+
+  // Testing each point may have been proposed for the old measurement, so the proposal starts from the mean again.
   const windowedRule: Rule = rule.take === 'point' ? { ...rule, take: 'mean' } : rule;
 
   return {
@@ -148,81 +120,6 @@ export function groupingsOf({ tags }: KnownMeasurement): readonly (readonly stri
   const groupings = [[], ...names.map((tag) => [tag]), ...hostPairs, ...otherPairs];
   if (combined.length > 2) groupings.push(combined);
   return groupings;
-}
-
-interface FieldTally {
-  points: number;
-  rises: number;
-  falls: number;
-  /** By series. */
-  readonly latest: Map<unknown, number>;
-}
-
-/** Fewer rises in a row could be chance. */
-const counterRises = 5;
-
-interface Tally extends Pick<KnownMeasurement, 'db' | 'rp' | 'name'> {
-  points: number;
-  readonly fields: Map<string, FieldTally>;
-  readonly tags: Map<string, Set<string>>;
-}
-
-/**
- * Adds a block to the tally. A block has points of one measurement in columns, and `tagIds` has each row's series.
- */
-function countBlock(tally: Tally, block: Block): void {
-  tally.points += block.length;
-  countFields(tally, block);
-  collectTags(tally, block);
-}
-
-function countFields(tally: Tally, block: Block): void {
-  for (const { name, column } of block.fields) {
-    if (column.type !== 'float' && column.type !== 'int') continue;
-
-    const field = tally.fields.get(name) ?? { points: 0, rises: 0, falls: 0, latest: new Map<unknown, number>() };
-    tally.fields.set(name, field);
-
-    for (let row = 0; row < block.length; row++) {
-      if (!hasValue(column, row)) continue;
-
-      const series = block.tagIds[row];
-      const value = Number(column.values[row]);
-      const before = field.latest.get(series) ?? value;
-      field.latest.set(series, value);
-      field.points += 1;
-      if (value > before) field.rises += 1;
-      if (value < before) field.falls += 1;
-    }
-  }
-}
-
-function collectTags({ tags }: Tally, block: Block): void {
-  for (const series of new Set(block.tagIds.subarray(0, block.length))) {
-    const { keys, values } = block.tagTable.at(series);
-
-    for (const [index, key] of keys.entries()) {
-      const known = tags.get(key) ?? new Set<string>();
-      tags.set(key, known.add(values[index] ?? ''));
-    }
-  }
-}
-
-const sparseBelow = { points: 50, pointsPerSeries: 4 };
-
-const onlyRises = ({ rises, falls }: FieldTally): boolean => rises >= counterRises && falls === 0;
-
-function summarise({ fields, tags, ...rest }: Tally): KnownMeasurement {
-  const series = Math.max(1, ...Array.from(fields.values(), ({ latest }) => latest.size));
-  return {
-    ...rest,
-    isSparse: rest.points < Math.min(sparseBelow.points, sparseBelow.pointsPerSeries * series),
-    fields: [...fields].toSorted(([a, x], [b, y]) => y.points - x.points || a.localeCompare(b)).map(([name]) => name),
-    counters: [...fields].filter(([, field]) => onlyRises(field)).map(([name]) => name),
-    tags: new Map(
-      [...tags].toSorted(([a], [b]) => a.localeCompare(b)).map(([name, values]) => [name, [...values].toSorted()]),
-    ),
-  };
 }
 
 /** The calculation to propose for a field. A mean hides the slow requests, and says nothing about a running total. */

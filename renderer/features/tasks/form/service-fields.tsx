@@ -9,56 +9,52 @@ import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { SelectField, TextField } from '../../../ui/fields.tsx';
 import { useRefusal } from '../../../ui/refusals.ts';
+import { serviceFieldProblem } from './destination-problems.ts';
 import type { DestinationField } from './destination.ts';
-import { serviceFieldProblem, type RuleDestination } from './use-destination.ts';
+import type { RuleDestination } from './use-destination.ts';
 
-/** A choice of address is the name of a workspace, or one of these. No workspace has a line break in its name. */
+/** The values of the address menu beside the workspaces' names. No workspace has a line break in its name. */
 const defaultAddress = '';
 const newAddress = '\nnew';
 const ownAddress = '\nown';
 
-/** Stands in a Teams handler for the address that the user is typing, because a draft must not store a secret. */
+/** A stored draft must not have a secret. So while a Teams address is being typed, its handler has this instead. */
 const urlBeingTyped = '';
 
-interface AddressState {
-  /** The workspaces that the members have an address for. */
-  readonly savedNames: readonly string[];
-  /** The choice that the handler uses now. */
-  readonly current: string;
-  /** True if the typed address becomes the service's default one, so that there is nothing to choose. */
-  readonly isFirstAddress: boolean;
-  readonly isNewAddress: boolean;
-}
+/**
+ * The address that the handler uses. The `first` one becomes the service's default, so there is nothing to choose from.
+ * A `new` one is added beside the saved ones. `value` is a saved one's value in the menu.
+ */
+type UsedAddress = { readonly kind: 'first' | 'new' } | { readonly kind: 'saved'; readonly value: string };
 
-function addressState({ key }: DestinationField, { chosen, service }: RuleDestination): AddressState {
-  const { workspace = defaultAddress, 'channel-url': ownUrl } = chosen.options;
-  const isTeams = chosen.kind === 'teams';
-  const hasOwnUrl = ownUrl !== undefined;
-  const hasTyped = service.drafts !== undefined;
-
-  // A member never shows a secret. It reports `true` if one is set.
+/** The workspaces that the members have an address for. */
+function savedWorkspaces({ key }: DestinationField, { chosen, service }: RuleDestination): readonly string[] {
   const entries = service.entries.filter((entry) => {
-    const hasSecretAddress = !isTeams && entry.options[key] === true;
+    // A member never shows a secret. It reports `true` if one is set.
+    const hasSecretAddress = chosen.kind !== 'teams' && entry.options[key] === true;
     return isInUse(entry) || hasSecretAddress;
   });
-
-  // The entry of the members' configuration that the handler uses, and whether it must be added first.
-  const usedEntry = service.need?.change;
-  const isTypingDefault = hasTyped && workspace === defaultAddress && !hasOwnUrl;
-
-  return {
-    savedNames: entries.map(({ name }) => name),
-    current: hasOwnUrl ? ownAddress : (usedEntry?.name ?? defaultAddress),
-    isFirstAddress: entries.length === 0 || isTypingDefault,
-    isNewAddress: ownUrl === urlBeingTyped || usedEntry?.kind === 'add' || hasTyped,
-  };
+  return entries.map(({ name }) => name);
 }
 
-function addressChoices({ savedNames, current, isNewAddress }: AddressState, { chosen, saved }: RuleDestination) {
-  const workspaces = new Set(savedNames);
-  if (!isNewAddress && current !== ownAddress) workspaces.add(current);
+function findUsedAddress(workspaces: readonly string[], { chosen, service }: RuleDestination): UsedAddress {
+  const { workspace = defaultAddress, 'channel-url': ownUrl } = chosen.options;
+  const usesDefault = workspace === defaultAddress && ownUrl === undefined;
+  const hasTyped = service.drafts !== undefined;
+  if (workspaces.length === 0 || (hasTyped && usesDefault)) return { kind: 'first' };
 
-  const choices = Array.from(workspaces, (value) => ({
+  // What a save would do to the handler's entry in the members' configuration.
+  const entryChange = service.need?.change;
+  if (hasTyped || ownUrl === urlBeingTyped || entryChange?.kind === 'add') return { kind: 'new' };
+
+  return { kind: 'saved', value: ownUrl === undefined ? (entryChange?.name ?? defaultAddress) : ownAddress };
+}
+
+function addressChoices(workspaces: readonly string[], used: UsedAddress, { chosen, saved }: RuleDestination) {
+  const names = new Set(workspaces);
+  if (used.kind === 'saved' && used.value !== ownAddress) names.add(used.value);
+
+  const choices = Array.from(names, (value) => ({
     value,
     name: value === defaultAddress ? 'The default address' : `Saved as ${value}`,
   }));
@@ -81,8 +77,8 @@ export function WebhookFields({
   const { chosen, service } = destination;
   const isTeams = chosen.kind === 'teams';
   const { workspace: _workspace, 'channel-url': _ownUrl, ...otherOptions } = chosen.options;
-  const address = addressState(field, destination);
-  const { current, isFirstAddress, isNewAddress } = address;
+  const workspaces = savedWorkspaces(field, destination);
+  const used = findUsedAddress(workspaces, destination);
 
   const handlerOptionsFor = (value: string): Destination['options'] => {
     if (value === defaultAddress) return {};
@@ -101,22 +97,22 @@ export function WebhookFields({
     else destination.choose({ ...chosen, options: { ...otherOptions, ...handlerOptionsFor(value) } });
   };
 
-  // An entry that has no address anywhere can take one. If only some members lack it, the user enters it for all.
-  const needsAddress = isFirstAddress || isNewAddress || service.lacking.length > 0;
+  // If some members lack a saved address, the user enters it again for all.
+  const asksForAddress = used.kind !== 'saved' || service.lacking.length > 0;
 
   return (
     <>
-      {!isFirstAddress && (
+      {used.kind !== 'first' && (
         <SelectField
           label={field.label}
-          value={isNewAddress ? newAddress : current}
-          options={addressChoices(address, destination)}
-          className={classes(!needsAddress && 'col-span-2')}
+          value={used.kind === 'saved' ? used.value : newAddress}
+          options={addressChoices(workspaces, used, destination)}
+          className={classes(!asksForAddress && 'col-span-2')}
           onChange={choose}
         />
       )}
-      {needsAddress && (
-        <ServiceField field={isFirstAddress ? field : { ...field, label: 'Address' }} service={service} />
+      {asksForAddress && (
+        <ServiceField field={used.kind === 'first' ? field : { ...field, label: 'Address' }} service={service} />
       )}
     </>
   );

@@ -2,7 +2,8 @@
 import { useMemo } from 'react';
 import { useArrivals } from '../../../shared/api/arrivals.ts';
 import { useIsLab } from '../../../shared/app/lab-context.tsx';
-import { measurementsIn, withStored, type KnownMeasurement } from './measurements.ts';
+import { withStored, type KnownMeasurement } from './measurements.ts';
+import { measurementsIn } from './tally-measurements.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import { useStoredMeasurements } from '../editor/use-stored-measurements.ts';
 import { type TryDataState, useTryData } from '../view/try-data.ts';
@@ -25,6 +26,7 @@ export function useRuleData(
   const isInInflux = stored !== null && stored.some(({ name }) => name === measurement);
   const isMissingInInflux = stored !== null && !isInInflux;
 
+  // A lab reads all its recent points. A connection reads one measurement, and only once InfluxDB has listed it.
   const labSource = { kind: 'recent', seconds } as const;
   const canReadInflux = isInInflux && ruleMeasurements !== null;
   const influxSource = canReadInflux ? { ...labSource, measurements: ruleMeasurements, isForRule: true } : null;

@@ -31,7 +31,10 @@ export function useRuleDraft(draft: TaskDraft, rule: Rule): RuleDraft {
   };
 }
 
-/** Fills a new form from the data. That may arrive only after the user has typed a threshold. */
+/**
+ * Fills a new rule's form from its measurement's data, as long as the form is untouched. The data may also arrive after
+ * the user has typed a threshold, so a form that has never had a field is filled too.
+ */
 function useProposal(
   { rule, script }: NewTask,
   known: readonly KnownMeasurement[],
@@ -44,7 +47,7 @@ function useProposal(
   const isUntouched = script === null;
   const arrived = measurementOf(rule, known);
 
-  // A field that the user has deleted must not come back.
+  // This keeps a field that the user has deleted from being proposed again. It starts anew with each fresh draft.
   const hasHadField = useRef(!isUntouched);
 
   useEffect(() => {
@@ -53,8 +56,8 @@ function useProposal(
 
     if (!isNew || arrived === undefined) return;
 
-    const lacksField = !hasHadField.current && rule.kind !== 'deadman' && arrived.fields.length > 0;
-    const needsProposal = isUntouched || lacksField;
+    const awaitsField = !hasHadField.current && rule.kind !== 'deadman' && arrived.fields.length > 0;
+    const needsProposal = isUntouched || awaitsField;
     if (!needsProposal) return;
 
     // A lab's sample topic is about the CPU, so other measurements get a topic of their own there.

@@ -8,8 +8,9 @@ import { classes } from '../../../ui/class-names.ts';
 import { control } from '../../../ui/fields.tsx';
 import { Fold } from '../../../ui/fold.tsx';
 import type { TaskDraft } from '../page/use-task-draft.ts';
-import { literalRows, varSections, type VarSection } from './literal-vars.ts';
+import { literalRows } from './literal-vars.ts';
 import { exampleOf, type TemplateRow } from './template-vars.ts';
+import { varSections, type VarSection } from './var-sections.ts';
 
 interface VarFormProps {
   readonly script: string;
@@ -36,13 +37,16 @@ const chronografHelp: Readonly<Record<string, string>> = {
 
 export const formSection = 'grid grid-cols-1 gap-2.5 border-b border-line-1 px-5 pt-[15px] pb-[17px] last:border-0';
 
+const durationsLast = (a: TemplateRow, b: TemplateRow): number =>
+  Number(a.type === 'duration') - Number(b.type === 'duration');
+
 export function VarForm({ script, rows, ...fieldProps }: VarFormProps): ReactElement {
   const used = useMemo(() => varSections(script), [script]);
 
   // Only Chronograf's scripts have this var.
   const isChronograf = rows.some(({ name }) => name === 'triggerType');
 
-  // A var without a default must be filled in, so it is never folded away with the `others`.
+  // Vars without a section are folded away. One without a default must be filled in, so it always gets a section.
   const sectionOf = ({ name, preset }: TemplateRow): VarSection | undefined =>
     used.get(name) ?? (preset === null ? 'Data' : undefined);
   const others = rows.filter((row) => sectionOf(row) === undefined);
@@ -60,9 +64,7 @@ export function VarForm({ script, rows, ...fieldProps }: VarFormProps): ReactEle
   return (
     <>
       {sections.map((section) => {
-        const sectionRows = rows
-          .filter((row) => sectionOf(row) === section)
-          .sort((a, b) => Number(a.type === 'duration') - Number(b.type === 'duration'));
+        const sectionRows = rows.filter((row) => sectionOf(row) === section).sort(durationsLast);
         return (
           sectionRows.length > 0 && (
             <section key={section} aria-label={section} className={formSection}>
@@ -97,13 +99,16 @@ function VarField({ row, help, earlier, earlierWord = 'was', onChange }: VarFiel
   const id = useId();
   const [isShown, setShown] = useState(false);
 
-  const before = earlier.get(name);
-  const isSecret =
-    type === 'string' && [text, before ?? ''].some((value) => secretsIn(`var ${name} = '${value}'`).length > 0);
-  const isHidden = isSecret && !isShown;
   const isShort = ['int', 'float', 'duration', 'bool'].includes(type);
+
+  // `90` and `90.0` are no change.
+  const before = earlier.get(name);
   const isSameNumber = isShort && text !== '' && Number(before) === Number(text);
   const isChanged = before !== undefined && before !== text && !isSameNumber;
+
+  const looksSecret = (value: string): boolean => secretsIn(`var ${name} = '${value}'`).length > 0;
+  const isSecret = type === 'string' && (looksSecret(text) || looksSecret(before ?? ''));
+
   const problem = error ?? (isMissing && preset !== null ? 'Enter a value.' : null);
 
   return (
@@ -139,12 +144,11 @@ function VarField({ row, help, earlier, earlierWord = 'was', onChange }: VarFiel
       <span className="flex min-w-0 items-center gap-1">
         <input
           id={id}
-          type={isHidden ? 'password' : 'text'}
+          type={isSecret && !isShown ? 'password' : 'text'}
           aria-required={preset === null}
           aria-invalid={problem !== null || undefined}
           aria-describedby={`${id}-help ${id}-problem`}
           value={text}
-
           placeholder={isMissing && !isShort ? exampleOf(type) : undefined}
           spellCheck={false}
           autoComplete="off"

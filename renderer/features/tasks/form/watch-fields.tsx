@@ -12,6 +12,7 @@ export interface RulePartProps {
   readonly known: readonly KnownMeasurement[];
 }
 
+/** The value of *Only where* for a rule without a filter. Any other value is a filter as JSON. */
 const everything = '';
 
 const sorted = (names: readonly string[]): readonly string[] => [...new Set(names)].toSorted();
@@ -21,11 +22,16 @@ export function WatchFields(props: RulePartProps): ReactElement {
   const { rule, set, known } = props;
   const arrived = measurementOf(rule, known);
 
-  // While the user types, the text must stay a text, even if it is a known name for a moment.
+  // A known measurement is chosen from a list, and any other is typed. A half-typed name may happen to be a known one,
+  // so the text field stays while the user types.
   const [isTyping, setTyping] = useState(false);
+  const isTextField = isTyping || arrived === undefined;
+  const hasUnknownName = arrived === undefined && rule.measurement !== '';
+
+  // Until the user chooses a topic, it follows the measurement, so that a queue's alerts don't end up in cpu-alerts.
+  const hasSuggestedTopic = rule.topic === topicFor(rule.measurement);
   const setMeasurement = (next: Rule): void =>
-    // Until the user chooses a topic, it follows the measurement, so that a queue's alerts don't end up in cpu-alerts.
-    set({ ...next, topic: rule.topic === topicFor(rule.measurement) ? topicFor(next.measurement) : rule.topic });
+    set({ ...next, topic: hasSuggestedTopic ? topicFor(next.measurement) : rule.topic });
 
   const typeName = (name: string): void => setMeasurement(withTypedMeasurement(rule, name, known));
 
@@ -37,8 +43,12 @@ export function WatchFields(props: RulePartProps): ReactElement {
     else setMeasurement(withMeasurement(rule, next));
   };
 
-  // A measurement that has not arrived is typed, and a known one is chosen from a list.
-  const isTextField = isTyping || arrived === undefined;
+  const setField = (field: string): void =>
+    set({
+      ...withField(rule, field),
+      take: takeFor(rule, field, arrived),
+      isCounter: arrived?.counters.includes(field) ?? rule.isCounter,
+    });
 
   return (
     <>
@@ -60,21 +70,10 @@ export function WatchFields(props: RulePartProps): ReactElement {
         />
       )}
       {rule.kind !== 'deadman' && (
-        <NameField
-          label="Field"
-          value={rule.field}
-          known={arrived?.fields ?? []}
-          onChange={(field) =>
-            set({
-              ...withField(rule, field),
-              take: takeFor(rule, field, arrived),
-              isCounter: arrived?.counters.includes(field) ?? rule.isCounter,
-            })
-          }
-        />
+        <NameField label="Field" value={rule.field} known={arrived?.fields ?? []} onChange={setField} />
       )}
       <TagFields {...props} />
-      <PlaceFields {...props} isNeeded={isTextField && (isTyping || rule.measurement !== '')} />
+      <PlaceFields {...props} isNeeded={isTyping || hasUnknownName} />
     </>
   );
 }

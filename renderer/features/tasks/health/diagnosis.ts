@@ -1,18 +1,11 @@
-/** Words what the judge has found about a task, and adds remarks on its definition. This module has no side effects. */
-import type { TaskFindings } from '../../../../member/api/task-health.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
-import { ownOf } from '../../../../member/base/own-members.ts';
-import { sharingOption } from '../../../../member/base/script-topic.ts';
+/** The kinds of diagnoses that a task can get, their labels, and how bad each is. This module has no side effects. */
 import { causes, taskStates, type Cause } from '../../../../member/health/tasks/causes.ts';
 import { isTroubled } from '../../../../member/health/tasks/task-report.ts';
-import type { TaskFacts } from '../../../shared/tasks/task-facts.ts';
-import { counted, dayAndTime, listed } from '../../../state/selectors/words.ts';
-import type { TaskRow } from '../task-rows.ts';
 
-/** The judge's `causes` each have `shown`: the kind and the label under which *Tasks* lists it, or null for none. */
-type Shown = NonNullable<(typeof causes)[Cause]['shown']>[0];
+/** A member reports one of the `causes`. Each has `shown`: its kind and its label in *Tasks*, or null if it has none. */
+type ReportedKind = NonNullable<(typeof causes)[Cause]['shown']>[0];
 
-/** What *Tasks* finds by itself, beside the judge's causes. */
+/** What *Tasks* finds by itself, beside the causes that members report. */
 const ownLabels = {
   other: 'Not working',
   differs: 'Differs between members',
@@ -21,9 +14,9 @@ const ownLabels = {
   loaded: 'From the [load] folder',
 } as const;
 
-export type Problem = Exclude<Shown, 'unknown'> | keyof typeof ownLabels;
+export type Problem = Exclude<ReportedKind, 'unknown'> | keyof typeof ownLabels;
 
-/** The kinds and labels of the judge's causes, worst first: those that count in the verdict, or those that don't. */
+/** The kinds and labels of the reported causes, worst first. The troubled ones count in the cluster's verdict. */
 function causeLabels({ areTroubled }: { readonly areTroubled: boolean }) {
   return Object.entries(causes)
     .filter(([cause, { state }]) => isTroubled({ state, cause }) === areTroubled)
@@ -33,10 +26,7 @@ function causeLabels({ areTroubled }: { readonly areTroubled: boolean }) {
     .filter(([kind]) => kind !== 'unknown');
 }
 
-/**
- * The label of each problem, worst first. There are three runs: the severe ones, which count in the verdict; from
- * `differs` on, those that only need attention; and from `untold` on, mere notes.
- */
+/** The label of each problem, worst first. */
 export const problems = Object.fromEntries<string>([
   ...causeLabels({ areTroubled: true }),
   ...Object.entries(ownLabels),
@@ -53,142 +43,20 @@ export interface Diagnosis {
 
 const order: readonly Diagnosis['kind'][] = [...(Object.keys(problems) as Problem[]), 'unknown', 'well', 'disabled'];
 
+/** Lower is worse. */
 export const rankOf = ({ kind }: Pick<Diagnosis, 'kind'>): number => order.indexOf(kind);
 export const isProblem = (kind: Diagnosis['kind']): kind is Problem => kind in problems;
-export const isSevere = (diagnosis: Diagnosis): boolean => rankOf(diagnosis) < rankOf({ kind: 'differs' });
-export const needsAttention = (diagnosis: Diagnosis): boolean => rankOf(diagnosis) < rankOf({ kind: 'untold' });
-/** Beside a script, a pause in the data is left out, because the notice would come and go while somebody types. */
+
+// In `order`, the severe problems come first, then the warnings, and then mere notes.
+const firstWarningRank = rankOf({ kind: 'differs' });
+const firstNoteRank = rankOf({ kind: 'untold' });
+
+export const isSevere = (diagnosis: Diagnosis): boolean => rankOf(diagnosis) < firstWarningRank;
+export const needsAttention = (diagnosis: Diagnosis): boolean => rankOf(diagnosis) < firstNoteRank;
+
+/** Whether a task's page shows a notice for it. One for a pause in the data would come and go while somebody types. */
 export const isWorthNotice = ({ kind }: Diagnosis): boolean =>
   isProblem(kind) && kind !== 'waiting' && kind !== 'quiet';
-
-export interface Evidence {
-  readonly row: TaskRow;
-  readonly facts: TaskFacts;
-  /** The members whose tasks have been read, and on which the task is meant to run. */
-  readonly members: readonly string[];
-  /** The members that are not responding, while others do. */
-  readonly away: readonly string[];
-  /** By member. One that lacks the task, or has not said, is missing. */
-  readonly findings: ReadonlyMap<string, TaskFindings>;
-  /** True if an original's task has had data, but none since the app began to watch. */
-  readonly isInputUnseen: boolean;
-  /** For InfluxData's servers, the verdict has one note about all handlers in scripts. */
-  readonly areOriginals: boolean;
-  readonly sharesHandlers?: boolean;
-  readonly isEditedSinceLoad: boolean;
-  readonly now: number;
-}
-
-/** Everything that applies, worst first. There is always at least one. */
-export function diagnose(evidence: Evidence): readonly [Diagnosis, ...Diagnosis[]] {
-  const isEnabled = evidence.row.enabledOn.length > 0;
-  const whileRunning = isEnabled ? [...absenceProblems(evidence), ...scriptHandlerProblems(evidence)] : [];
-  const diagnoses = [
-    ...reportedProblems(evidence),
-    ...whileRunning,
-    ...memberProblems(evidence),
-    ...definitionProblems(evidence),
-  ];
-
-  const [worst, ...others] = diagnoses.sort((a, b) => rankOf(a) - rankOf(b));
-  if (worst !== undefined) return [worst, ...others];
-  if (isEnabled && evidence.isInputUnseen)
-    return [{ kind: 'unknown', text: 'Health is unknown, because the app has not seen it get data yet.' }];
-  return [isEnabled ? { kind: 'well', text: 'No problem found.' } : { kind: 'disabled', text: 'Disabled.' }];
-}
-
-/** One for each cause that the members report. */
-function* reportedProblems({ findings, facts }: Evidence): Iterable<Diagnosis> {
-  const reported = [...findings].flatMap(([member, list]) => list.map((finding) => ({ ...finding, member })));
-
-  for (const [cause, alike] of grouped(reported, (finding) => finding.cause)) {
-    const [first] = alike;
-
-    const kind = listedKind(first);
-    if (kind === null) continue;
-
-    const lacksHandler = cause === 'unheard' || cause === 'receiver-lost';
-    const topic = first.topic ?? (lacksHandler && facts.topics.length === 1 ? facts.topics[0] : undefined);
-
-    const lead = kind === 'unknown' ? 'Health is unknown, because ' : '';
-    const where = alike.length < findings.size ? `on ${listed(alike.map(({ member }) => member))}, ` : '';
-    yield { kind, topic, text: lead + where + findingText(first) };
-  }
-}
-
-/** A cause without a label, such as one from a newer member, is listed only if it is trouble. Otherwise null. */
-function listedKind(finding: TaskFindings[number]): Diagnosis['kind'] | null {
-  const [labelledKind] = ownOf(causes, finding.cause)?.shown ?? [];
-  return labelledKind ?? (isTroubled(finding) ? 'other' : null);
-}
-
-function findingText({ cause, text, error }: TaskFindings[number]): string {
-  if (error === undefined) return `${text}.`;
-  return cause === 'stopped' || cause === 'failing' ? error : `${text}: ${error}`;
-}
-
-/** For a task about which no member reports. */
-function absenceProblems({ row: { enabledOn }, away, findings }: Evidence): Diagnosis[] {
-  if (enabledOn.every((name) => away.includes(name))) {
-    const verb = enabledOn.length === 1 ? 'is' : 'are';
-    return [{ kind: 'other', text: `it runs only on ${listed(enabledOn)}, which ${verb} not responding.` }];
-  }
-
-  return findings.size === 0
-    ? [{ kind: 'unknown', text: 'Health is unknown, because no member has reported it.' }]
-    : [];
-}
-
-/** In a cluster, a handler in the script either sends once for each member, or depends on a single one. */
-function scriptHandlerProblems({ facts, members, row, areOriginals, sharesHandlers }: Evidence): Diagnosis[] {
-  const { enabledOn, model } = row;
-  const isCluster = !areOriginals && members.length >= 2;
-  if (!isCluster || !facts.hasHandlers || hasChosenMembers(model)) return [];
-
-  const advice = sharesHandlers === true ? '' : ` To page only once, set ${sharingOption}, or use a topic.`;
-  if (enabledOn.length === 1) {
-    const text = `nobody is notified while ${listed(enabledOn)} is down. Run it on every member.${advice}`;
-    return [{ kind: 'inline', text }];
-  }
-  if (sharesHandlers === true) return [];
-
-  const text = `each alert is sent ${enabledOn.length} times, once by each member that runs it.${advice}`;
-  return [{ kind: 'inline', text }];
-}
-
-const hasChosenMembers = ({ members }: TaskRow['model']): boolean => (members ?? []).length > 0;
-
-/** For a task that differs between members. */
-function* memberProblems({ row, facts, members, areOriginals }: Evidence): Iterable<Diagnosis> {
-  const { model } = row;
-
-  const differing = row.differing.filter((member) => members.includes(member));
-  if (differing.length > 0)
-    yield { kind: 'differs', text: `${listed(differing)} ${differing.length === 1 ? 'has' : 'have'} another version.` };
-
-  const missing = members.filter((member) => !row.holders.includes(member));
-
-  // A task with handlers in its script may be on one member on purpose: another copy would send every alert again.
-  const isMeantAlone = !areOriginals && facts.hasHandlers && model.status === 'enabled' && !hasChosenMembers(model);
-  if (missing.length > 0 && !isMeantAlone) {
-    const where = missing.length > 3 ? counted(missing.length, 'member') : listed(missing);
-    yield { kind: 'differs', text: `it is missing on ${where}.` };
-  }
-}
-
-/** For a task whose saved definition is not what runs, or won't stay. */
-function* definitionProblems({ row: { model }, areOriginals, isEditedSinceLoad, now }: Evidence): Iterable<Diagnosis> {
-  const modifiedAt = Date.parse(model.modified ?? '');
-  const enabledAt = Date.parse(model['last-enabled'] ?? '');
-  const isRedefinedSinceStart = modifiedAt > enabledAt + 1_000;
-  if (model.executing && isRedefinedSinceStart) {
-    const unless = areOriginals ? ', unless it was only renamed' : '';
-    const text = `it was redefined at ${dayAndTime(modifiedAt, now)}. That takes a reload or a restart${unless}.`;
-    yield { kind: 'outdated', text };
-  }
-
-  if (isEditedSinceLoad) yield { kind: 'loaded', text: 'the next reload will undo its last edit.' };
-}
 
 /** Marks a diagnosis that was made before the connection was lost. An old "no problem" is no proof of health. */
 export function asKnownAt(diagnosis: Diagnosis, time: string): Diagnosis {

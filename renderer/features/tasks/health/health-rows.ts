@@ -10,7 +10,8 @@ import type { TaskFigures } from '../../../shared/api/task-figures.ts';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { factsOf, type TaskFacts } from '../../../shared/tasks/task-facts.ts';
 import type { TaskRow } from '../task-rows.ts';
-import { diagnose, type Diagnosis, type Evidence } from './diagnosis.ts';
+import { diagnose, type Evidence } from './diagnose.ts';
+import type { Diagnosis } from './diagnosis.ts';
 import { inferredAlerts, namedAlerts } from './task-alerts.ts';
 import type { Findings } from './use-findings.ts';
 

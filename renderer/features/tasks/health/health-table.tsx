@@ -12,7 +12,7 @@ import type { TemplateRow } from '../task-rows.ts';
 import type { HealthRow } from './health-rows.ts';
 import { TaskCells, TemplateCells } from './task-cells.tsx';
 import { listRows, noTaskFilter, type ListRow, type SectionHeading } from './task-sections.ts';
-import { useIsQuiet } from './task-state.ts';
+import { useKnowsAllAlerts } from './task-state.ts';
 import type { ListView } from './use-list-view.ts';
 import { useWirings } from './use-sending.ts';
 
@@ -28,13 +28,15 @@ const slimColumns = 'minmax(0,3fr) minmax(0,4fr) minmax(0,3fr)';
 export function HealthTable({ tasks, templates, view }: HealthTableProps): ReactElement {
   const { isSlim } = useFrame();
   const wirings = useWirings();
-  const isQuiet = useIsQuiet();
+  const knowsAllAlerts = useKnowsAllAlerts();
   const project = useProject();
 
-  // The heading to scroll to, after its section was opened from the bar of `parked` sections below the list.
-  const [revealed, setRevealed] = useState<string | null>(null);
+  // `parked` are the headings of folded sections that wait in a bar below the list.
   const { rows, parked } = listRows(tasks, templates, view, view.folded);
   const showsErrors = view.order === 'Errors';
+
+  // The key of the heading to scroll to, after the user has opened a parked section.
+  const [revealed, setRevealed] = useState<string | null>(null);
 
   const box = useRef<HTMLDivElement>(null);
   const focusGrid = useCallback(() => box.current?.querySelector<HTMLElement>('[role=grid]')?.focus(), []);
@@ -53,13 +55,6 @@ export function HealthTable({ tasks, templates, view }: HealthTableProps): React
     return project?.files.some(({ kind, path }) => kind === 'template' && idOfFile(path) === row.template.id) === true;
   };
 
-  const activate = (row: ListRow): void => {
-    view.change({ chosen: row.key });
-    if (row.kind === 'heading') toggleSection(row);
-    else if (hasFile(row)) openTask(row.key);
-    else session.setState({ task: row.key });
-  };
-
   const toggleSection = (row: SectionHeading): void => {
     const others = view.folded.filter((section) => section !== row.section);
     view.change({ folded: row.isOpen ? [...others, row.section] : others });
@@ -67,13 +62,21 @@ export function HealthTable({ tasks, templates, view }: HealthTableProps): React
     focusGrid();
   };
 
+  const activate = (row: ListRow): void => {
+    view.change({ chosen: row.key });
+    if (row.kind === 'heading') toggleSection(row);
+    else if (hasFile(row)) openTask(row.key);
+    else session.setState({ task: row.key });
+  };
+
   // Returns whether it has used the key.
   const onKey = ({ key }: KeyboardEvent, row: ListRow | undefined): boolean => {
-    const folds = row?.kind === 'heading' && key === (row.isOpen ? 'ArrowLeft' : 'ArrowRight');
-    if (row === undefined || !(folds || key === 'Enter' || key === ' ')) return false;
+    if (row === undefined) return false;
 
-    activate(row);
-    return true;
+    const togglesSection = row.kind === 'heading' && key === (row.isOpen ? 'ArrowLeft' : 'ArrowRight');
+    const activates = togglesSection || key === 'Enter' || key === ' ';
+    if (activates) activate(row);
+    return activates;
   };
 
   if (rows.length === 0) return <NoMatches what="tasks" onClear={() => view.change(noTaskFilter)} />;
@@ -107,7 +110,7 @@ export function HealthTable({ tasks, templates, view }: HealthTableProps): React
         })}
       >
         {(row) => {
-          if (row.kind === 'task') return <TaskCells row={row.task} {...{ wirings, isQuiet, showsErrors }} />;
+          if (row.kind === 'task') return <TaskCells row={row.task} {...{ wirings, knowsAllAlerts, showsErrors }} />;
           if (row.kind === 'template') return <TemplateCells row={row.template} />;
 
           return (

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { inferredAlerts } from './task-alerts.ts';
-import { quietState, stateLook } from './task-state.ts';
+import { stateLabel, stateLook } from './task-state.ts';
 
 const task = (id, alertId, topic = 'ops') => ({
   id,
@@ -36,5 +36,5 @@ test.each([
 test('a task that may be firing is not green', () => {
   const row = { diagnoses: [{ kind: 'well' }], firing: null, mayBeFiring: true, facts: { topics: ['ops'] } };
 
-  expect([quietState(row, false), stateLook(row).ink]).toEqual(['May be firing', 'text-suspect']);
+  expect([stateLabel(row, false), stateLook(row).ink]).toEqual(['May be firing', 'text-suspect']);
 });

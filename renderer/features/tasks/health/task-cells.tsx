@@ -22,19 +22,24 @@ import { needsAttention, type Diagnosis } from './diagnosis.ts';
 import type { HealthRow } from './health-rows.ts';
 import { useOutageText } from './task-problems.tsx';
 import type { TaskReceiver } from './task-receivers.ts';
-import { quietState, stateLook, subjectsText, worstFirst } from './task-state.ts';
+import { stateLabel, stateLook, subjectsText, worstFirst } from './task-state.ts';
 import { useSending, type Wirings } from './use-sending.ts';
 
 interface TaskCellsProps {
   readonly row: HealthRow;
   readonly wirings: Wirings;
-  /** Whether a task without listed alerts is known to have none. */
-  readonly isQuiet: boolean;
+  /** True if all open alerts are listed, each with its task. */
+  readonly knowsAllAlerts: boolean;
   /** Whether the last column has the errors instead of the points. */
   readonly showsErrors: boolean;
 }
 
-export const TaskCells = memo(function TaskCells({ row, wirings, isQuiet, showsErrors }: TaskCellsProps): ReactElement {
+export const TaskCells = memo(function TaskCells({
+  row,
+  wirings,
+  knowsAllAlerts,
+  showsErrors,
+}: TaskCellsProps): ReactElement {
   const { isSlim } = useFrame();
   const [diagnosis] = row.diagnoses;
   const { icon, ink } = stateLook(row);
@@ -52,7 +57,7 @@ export const TaskCells = memo(function TaskCells({ row, wirings, isQuiet, showsE
       {level === undefined ? (
         <Cell title={diagnosis.text} className="text-xs text-ink-2">
           <span className={classes('mr-1', hasProblem && 'font-[550]', hasProblem && ink)}>
-            {quietState(row, isQuiet)}
+            {stateLabel(row, knowsAllAlerts)}
           </span>{' '}
           {whereText(row)}
         </Cell>

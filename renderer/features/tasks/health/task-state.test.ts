@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { quietState } from './task-state.ts';
+import { stateLabel } from './task-state.ts';
 
 const facts = { measurements: ['cpu'], topics: ['cpu-alerts'], hasHandlers: false };
 
@@ -15,5 +15,5 @@ test.each([
   ['Disabled', 'disabled', { mayBeFiring: true }, true],
 ])('the state is %s for a task that is %s, with %j and all alerts known: %s', (state, kind, changed, isQuiet) => {
   const row = { diagnoses: [{ kind }], firing: [], mayBeFiring: false, facts, ...changed };
-  expect(quietState(row, isQuiet)).toBe(state);
+  expect(stateLabel(row, isQuiet)).toBe(state);
 });

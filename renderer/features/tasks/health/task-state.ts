@@ -17,29 +17,32 @@ export function lookOf(diagnosis: Diagnosis) {
   return { icon: diagnosis.kind === 'disabled' ? CirclePause : CircleHelp, ink: 'text-ink-2' };
 }
 
-/** The icon and the colour beside `quietState`. */
+/** The icon and the colour beside `stateLabel`. */
 export function stateLook({ diagnoses: [diagnosis], mayBeFiring }: HealthRow) {
   return diagnosis.kind === 'well' && mayBeFiring ? { icon: CircleHelp, ink: 'text-suspect' } : lookOf(diagnosis);
 }
 
-/** Whether a task without listed alerts is known to have none: all alerts have been read, and each names its task. */
-export function useIsQuiet(): boolean {
+/** True if all open alerts have been read, and each names its task. A task for which none is listed then has none. */
+export function useKnowsAllAlerts(): boolean {
   const { isWhole, alerts } = useFiring();
   return useMemo(() => isWhole && alerts?.every(({ task }) => task !== undefined) === true, [alerts, isWhole]);
 }
 
-/** The state of a task, apart from its open alerts. */
-export function quietState({ diagnoses: [{ kind }], firing, mayBeFiring, facts }: HealthRow, isQuiet: boolean): string {
-  // Other points may be arriving all the while.
+/** The state to show for a task that has a problem, or for which no open alert is listed. */
+export function stateLabel(
+  { diagnoses: [{ kind }], firing, mayBeFiring, facts }: HealthRow,
+  knowsAllAlerts: boolean,
+): string {
+  // The label names the measurements, because other points may be arriving all the while.
   if (kind === 'waiting' && facts.measurements.length > 0) return `Waiting for ${listed(facts.measurements)}`;
   if (isProblem(kind)) return problems[kind];
   if (kind === 'unknown') return 'Unknown';
   if (kind === 'disabled') return 'Disabled';
   if (mayBeFiring) return 'May be firing';
 
-  // OK needs a task that can raise alerts, and proof that none is open.
+  // `OK` promises that the task has no open alert. `firing` lists those, and is null while they are unknown.
   const canAlert = facts.topics.length > 0 || facts.hasHandlers;
-  const areAlertsKnown = firing !== null && isQuiet;
+  const areAlertsKnown = firing !== null && knowsAllAlerts;
   return canAlert && areAlertsKnown ? 'OK' : 'Running';
 }
 

@@ -1,4 +1,4 @@
-/** What the judge has found about each task: from a member that judges its own, and otherwise from the app's survey. */
+/** Reads the findings about each task's health: from a member that judges its own, or else from the app's survey of it. */
 import { useMemo } from 'react';
 import type { Reading } from '../../../../electron/contract/firing.ts';
 import type { LabMember } from '../../../../electron/contract/state.ts';
@@ -21,6 +21,7 @@ interface TaskReport {
 export interface Findings {
   /** By the task's ID. */
   readonly tasks: ReadonlyMap<string, TaskReport>;
+  /** True if the member was asked for the tasks' receivers too, and has told them. */
   readonly hasReceivers: boolean;
 }
 
@@ -49,6 +50,7 @@ const findingsWithReceivers = new SharedSource<Findings>({ read: fetchWithReceiv
 
 /** If the login can't see the scripts, only the members can say where a task sends. */
 export function useFindingsSource(): SharedSource<Findings> {
+  // Each member's first task stands for all of its tasks. The answer is in a list, because `usePicked` needs one.
   const [areHidden] = usePicked(catalogs, (lives) => {
     const firstTasks = [...lives.values()].flatMap(({ value }) => value?.tasks[0] ?? []);
     return [firstTasks.some(hasHiddenScript)];
@@ -103,8 +105,9 @@ export function useFindings(): ReadonlyMap<string, Findings> {
     })),
   );
 
-  return useMemo(
-    () => new Map([...surveyed.map(({ name, tasks }) => [name, toFindings(tasks)] as const), ...judged]),
-    [judged, surveyed],
-  );
+  return useMemo(() => {
+    // A member's own findings come last, so they replace those of its survey.
+    const fromSurveys = surveyed.map(({ name, tasks }) => [name, toFindings(tasks)] as const);
+    return new Map([...fromSurveys, ...judged]);
+  }, [judged, surveyed]);
 }

@@ -1,6 +1,5 @@
 /** Takes the user through the change of a rule: the questions before it, and afterwards what is left. */
 import { Hourglass } from 'lucide-react';
-import { firingKey } from '../../../../member/api/firing-account.ts';
 import type {
   RuleAlert,
   RuleChoice,
@@ -9,12 +8,11 @@ import type {
   RuleOutcome,
   RulePlan,
 } from '../../../../electron/contract/rule-change.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
 import type { SavedEdit } from '../../../shared/api/confirm-change.ts';
 import { failureSentence, nothingChosen, showNotes } from '../../../shared/tasks/task-changes.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { showNote } from '../../../ui/toasts.tsx';
-import { askAboutAlerts, askToRetry, type AlertsQuestion } from './questions.tsx';
+import { askToRetry } from './questions.tsx';
 import type { RuleCluster } from './rule-cluster.ts';
 
 type Cluster = Pick<RuleCluster, 'name' | 'changes'>;
@@ -33,7 +31,7 @@ export interface Dialogue {
   readonly prepare?: () => Promise<boolean>;
   /** Called after each attempt. */
   readonly onOutcome?: (outcome: RuleOutcome, remark: string | undefined) => void;
-  /** Replaces `askAboutRest`. */
+  /** Replaces the question about what an attempt has left undone. Returns the next intent, or null to stop. */
   readonly askAboutRest?: (outcome: RuleOutcome) => Promise<RuleIntent | null>;
   /** Replaces the note that says that somebody else has changed the rule. */
   readonly onOutdated?: (failure: RuleFailure) => void;
@@ -78,7 +76,7 @@ export async function changeRule(cluster: Cluster, first: RuleIntent, dialogue: 
     intent = await (dialogue.askAboutRest?.(outcome) ?? askAboutRest(cluster, outcome));
   }
 
-  // Until the user has answered, the app may quit, and must then ask again.
+  // The host keeps an unfinished change, in case the app quits. The user has now chosen to stop, so it can be forgotten.
   if (isUnfinished) await cluster.changes.dismiss(first.id);
   return { members: [...done], isEverywhere: first.members.every((member) => done.has(member)), undo, remark };
 }
@@ -90,7 +88,7 @@ function sayOutdated({ onOutdated }: Dialogue, failure: RuleFailure, left: reado
   showNote({ title: failureSentence(failure), text, tone: 'bad', durationMs: 20_000 });
 }
 
-/** Names the alerts that nobody was asked about. */
+/** Names the alerts that have opened during the change, so that the user was not asked about them. */
 function showOpened(alerts: readonly RuleAlert[]): void {
   if (alerts.length === 0) return;
 
@@ -125,6 +123,13 @@ export async function askAboutRest(cluster: Cluster, outcome: RuleOutcome): Prom
   return answer === 'retry' ? retry : force;
 }
 
+const forceLabels: Partial<Record<RuleIntent['kind'], string>> = {
+  delete: 'Delete anyway',
+  rename: 'Rename anyway',
+  save: 'Delete the handler anyway',
+  retire: 'Remove it anyway',
+};
+
 function forceLabel({ kind, givesUpAlerts }: RuleIntent): string | undefined {
   if (givesUpAlerts !== true) return forceLabels[kind];
   return `${kind === 'rename' ? 'Rename' : 'Delete'}, and lose the waiting alerts`;
@@ -138,13 +143,6 @@ function describeChoices({ failures, force }: RuleOutcome, skipLabel: string | u
   const isWaiting = failures.some((failure) => failure.isWaiting === true);
   return isWaiting ? ['If you stop here, the handlers stay, and go on trying.'] : [];
 }
-
-const forceLabels: Partial<Record<RuleIntent['kind'], string>> = {
-  delete: 'Delete anyway',
-  rename: 'Rename anyway',
-  save: 'Delete the handler anyway',
-  retire: 'Remove it anyway',
-};
 
 /** A change that has not ended by then is probably waiting for a receiver. */
 const patienceMs = 2_000;
@@ -189,7 +187,7 @@ function withWaitingNote<T>(run: () => Promise<T>): Promise<T> {
   return run().finally(() => clearTimeout(timer));
 }
 
-/** Plans until all has been read. A deletion may go on without the members that can't be. Null if the user gives up. */
+/** Plans a change, and offers to retry if a read fails that it needs. Null if the user gives up, or the rule is outdated. */
 async function planWithRetries(
   cluster: Cluster,
   wanted: RuleIntent,
@@ -233,46 +231,6 @@ async function askAboutUnread(
   if (answer === 'stop') return null;
   if (answer === 'retry') return intent;
   return { ...intent, members: others, staying: [...(intent.staying ?? []), ...unread] };
-}
-
-/** Asks what becomes of the plan's alerts. Null if the user cancels. */
-export async function chooseAboutAlerts(
-  cluster: Cluster,
-  { alerts, unknown }: Pick<RulePlan, 'alerts' | 'unknown'>,
-  words: Omit<AlertsQuestion, 'alerts' | 'unknown'>,
-): Promise<RuleChoice | null> {
-  const answer = await askAboutAlerts(cluster.name, { ...words, alerts, unknown: unknown && failureSentence(unknown) });
-  if (answer === null) return null;
-
-  // The answer applies only to the alerts that the user has seen.
-  const shown = alerts.filter(({ canClear }) => canClear).map(firingKey);
-  return { shown, alerts: answer };
-}
-
-/** Whether the plan has found no open alert, and has been able to tell. */
-export const isQuiet = ({ alerts, unknown }: Pick<RulePlan, 'alerts' | 'unknown'>): boolean =>
-  alerts.length === 0 && unknown === null;
-
-export const handlerNames = (handlers: readonly { readonly id: string }[]): string =>
-  listed([...new Set(handlers.map(({ id }) => id))]);
-
-export const endEffect = 'The receivers get OK now, even if the problem still exists.';
-
-export function keepEffect(handlers: readonly { readonly id: string }[]): string {
-  const stays =
-    handlers.length === 0 ? '' : ` The handler ${handlerNames(handlers)} stays, so that its receiver gets that OK.`;
-  return `No OK is sent until you press Clear in Alerts.${stays}`;
-}
-
-/** What keeping these alerts open leads to, if their task is deleted. A handler in the script goes with it. */
-export function keepEffectOfDeletion({ alerts, leaving }: Pick<RulePlan, 'alerts' | 'leaving'>): string {
-  const clearable = alerts.filter(({ canClear }) => canClear);
-  const inScript = clearable.filter(({ topic }) => taskOfTopic(topic) !== undefined);
-  if (inScript.length === 0) return keepEffect(leaving);
-
-  const gone =
-    'The script’s handlers go with the task, and can never send the OK. End the incident at their receivers.';
-  return inScript.length === clearable.length ? gone : `${gone} For the topic’s handlers: ${keepEffect(leaving)}`;
 }
 
 /** The button of a note that takes a change back. */

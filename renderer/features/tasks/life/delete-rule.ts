@@ -8,16 +8,8 @@ import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { showNote } from '../../../ui/toasts.tsx';
 import type { TaskRow } from '../task-rows.ts';
-import {
-  changeRule,
-  chooseAboutAlerts,
-  endEffect,
-  handlerNames,
-  isQuiet,
-  keepEffectOfDeletion,
-  undoActions,
-  type Dialogue,
-} from './change-rule.ts';
+import { changeRule, undoActions, type Dialogue } from './change-rule.ts';
+import { chooseAboutAlerts, endEffect, handlerNames, hasNoOpenAlerts, keepEffectOfDeletion } from './open-alerts.ts';
 import { alertTopics, findTargets, placeText, type RuleCluster } from './rule-cluster.ts';
 
 export async function deleteRule(cluster: RuleCluster, row: TaskRow): Promise<void> {
@@ -45,11 +37,11 @@ export function deletionDialogue(
   name = id,
 ): Dialogue {
   // No alert is open, and none of the rule's handlers goes with it. A plain confirmation is then enough.
-  const isOnlyTask = (plan: RulePlan): boolean => isQuiet(plan) && plan.leaving.length === 0;
+  const isOnlyTask = (plan: RulePlan): boolean => hasNoOpenAlerts(plan) && plan.leaving.length === 0;
 
   const ask: Dialogue['ask'] = async (plan, { isRetry }) => {
     // On a retry, the user has already agreed to delete the handlers.
-    const hasNothingToAsk = isRetry === true ? isQuiet(plan) : isOnlyTask(plan);
+    const hasNothingToAsk = isRetry === true ? hasNoOpenAlerts(plan) : isOnlyTask(plan);
     if (hasNothingToAsk) return nothingChosen;
 
     const withHandler = plan.leaving.length === 0 ? '' : ` and its handler ${handlerNames(plan.leaving)}`;

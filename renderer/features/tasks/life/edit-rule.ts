@@ -1,4 +1,4 @@
-/** Works out which alerts a save leaves behind, and asks what becomes of them. Only the page can run a script's filters. */
+/** Works out which open alerts a saved edit would leave without a rule to end them, and asks what becomes of them. */
 import type {
   IntentOf,
   RuleAlert,
@@ -8,7 +8,7 @@ import type {
 } from '../../../../electron/contract/rule-change.ts';
 import { nothingChosen } from '../../../shared/tasks/task-changes.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
-import { chooseAboutAlerts, endEffect, isQuiet, keepEffect } from './change-rule.ts';
+import { chooseAboutAlerts, endEffect, hasNoOpenAlerts, keepEffect } from './open-alerts.ts';
 import { judgeEdit, type LeftBehind, type TaskVersion } from './left-behind.ts';
 import { alertTopics, type RuleCluster } from './rule-cluster.ts';
 
@@ -20,6 +20,9 @@ export interface RuleEdit {
   readonly oldHandler: RuleHandler | undefined;
   readonly newHandler: RuleHandler | undefined;
 }
+
+/** Why the edit leaves this alert behind. Undefined if the edited tasks can still end it. */
+type WhyLeftBehind = (alert: RuleAlert) => LeftBehind | undefined;
 
 interface JudgedEdit {
   /** What the host must know of the edit, beside the task. */
@@ -48,27 +51,28 @@ export function judgeRuleEdit(cluster: RuleCluster, edit: RuleEdit): JudgedEdit 
   };
 }
 
-/** Undefined if the edited tasks can still end this alert. */
-type WhyLeftBehind = (alert: RuleAlert) => LeftBehind | undefined;
-
 async function askAboutOpenAlerts(
   cluster: RuleCluster,
   edit: RuleEdit,
   plan: RulePlan,
   whyLeftBehind: WhyLeftBehind,
 ): Promise<RuleChoice | null> {
-  // An alert whose receiver leaves the script can't be cleared, because the OK would not reach it.
-  const leftBehind = plan.alerts
-    .filter((alert) => whyLeftBehind(alert) !== undefined)
-    .map((alert) => (whyLeftBehind(alert)?.losesReceiver === true ? { ...alert, canClear: false } : alert));
-  const atOldDestination = plan.alerts.filter(
-    (alert) => staysAtOldDestination(alert, edit) && whyLeftBehind(alert) === undefined,
-  );
+  const leftBehind: RuleAlert[] = [];
+  const reasons: LeftBehind[] = [];
+  const atOldDestination: RuleAlert[] = [];
+
+  for (const alert of plan.alerts) {
+    const reason = whyLeftBehind(alert);
+    if (reason !== undefined) {
+      // An alert whose receiver leaves the script can't be cleared, because the OK would not reach it.
+      leftBehind.push(reason.losesReceiver === true ? { ...alert, canClear: false } : alert);
+      reasons.push(reason);
+    } else if (staysAtOldDestination(alert, edit)) atOldDestination.push(alert);
+  }
 
   const shown = { alerts: [...leftBehind, ...atOldDestination], unknown: plan.unknown };
-  if (isQuiet(shown)) return nothingChosen;
+  if (hasNoOpenAlerts(shown)) return nothingChosen;
 
-  const reasons = leftBehind.flatMap((alert) => whyLeftBehind(alert) ?? []);
   const isOnlyRedirection = reasons.length === 0 && atOldDestination.length > 0;
   const leavingHandlers = edit.oldHandler === undefined || isRedirected(edit) ? [] : [edit.oldHandler];
 

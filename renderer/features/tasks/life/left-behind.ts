@@ -1,21 +1,15 @@
 /** Decides which open alerts an edited task may never end. This module has no side effects. */
 import { lostScriptReceiver, strandedBy, type OpenAlert } from '../../../../electron/contract/stranded.ts';
 import { taskOfTopic } from '../../../../member/base/script-topic.ts';
-import { utc } from '../../../../member/base/time-zone.ts';
-import { MatchOutcome } from '../../../../member/handlers/check/match-outcome.ts';
-import { compileExpression } from '../../../../member/handlers/match.ts';
 import { alertsIn, topicsIn } from '../../../../member/health/routes/outline.ts';
-import type { PipelineNode } from '../../../../member/pipeline/graph/node.ts';
 import { readParameters } from '../../../../member/pipeline/graph/parameters.ts';
-import { FromNode } from '../../../../member/pipeline/nodes/from.ts';
 import { ScheduledQueryNode } from '../../../../member/pipeline/nodes/query/scheduled-query.ts';
-import { WhereNode } from '../../../../member/pipeline/nodes/where.ts';
 import { defineWithStandIns } from '../../../../member/pipeline/outline/stand-ins.ts';
 import { outlineOfTask } from '../../../../member/tasks/outline-task.ts';
 import type { Node } from '../../../../member/tick/syntax/node.ts';
-import { formatExpression } from '../../../../member/tick/syntax/printer.ts';
 import { placesOf, type PlacedScript } from '../../../shared/tasks/script-sources.ts';
 import { varsOf } from '../../../shared/tickscript/script-vars.ts';
+import { conditionsIn, conditionText, mayReach, testTags } from './tag-filters.ts';
 
 export type TaskVersion = PlacedScript & { readonly id: string };
 
@@ -35,7 +29,7 @@ export function alertSubject({ id, tags = {} }: Pick<OpenAlert, 'id' | 'tags'>):
   return Object.values(namingTags(id, tags)).join(' ') || id;
 }
 
-/** An alert for a single point has all its tags. Only those in the ID are the same for each of its events. */
+/** The tags whose values are in the alert's ID. An alert may have other tags too, which can change with each event. */
 function namingTags(id: string, tags: Readonly<Record<string, string>>): Record<string, string> {
   return Object.fromEntries(Object.entries(tags).filter(([, value]) => value !== '' && id.includes(value)));
 }
@@ -78,8 +72,7 @@ export function judgeEdit(before: TaskVersion, after: TaskVersion): LeftBehindJu
   if (isHarmless) return null;
 
   return (alert) => {
-    const wasRaisedByOld = isRaisedOnlyBy(alert, edit.old, []);
-    if (!wasRaisedByOld) return null;
+    if (!mayRaise(edit.old, alert)) return null;
     return judgeId(alert, edit) ?? judgeReceiver(alert, edit) ?? judgeFilters(alert, edit);
   };
 }
@@ -106,16 +99,17 @@ function compareVersions(before: TaskVersion, after: TaskVersion) {
   };
 }
 
-/** Whether `version` makes such an ID in the alert's topic, and none of the `others` does. */
-function isRaisedOnlyBy(alert: OpenAlert, version: Selection, others: readonly Selection[]): boolean {
-  return strandedBy(alert, [version], others) !== undefined;
+/** Whether this version makes such an ID in the alert's topic. The alert would then be stranded without it. */
+function mayRaise(version: Selection, alert: OpenAlert): boolean {
+  return strandedBy(alert, [version], []) !== undefined;
 }
 
 const isFromScriptHandler = ({ topic }: OpenAlert): boolean => taskOfTopic(topic) !== undefined;
 
 /** Null if the new version still makes the alert's ID, in its topic. */
 function judgeId(alert: OpenAlert, { old, next }: Edit): LeftBehind | null {
-  if (!isRaisedOnlyBy(alert, old, [next])) return null;
+  const isStranded = strandedBy(alert, [old], [next]) !== undefined;
+  if (!isStranded) return null;
 
   const keepsTopic = topicsIn(next.outline).includes(alert.topic) || isFromScriptHandler(alert);
   const why = keepsTopic ? `the rule no longer raises ${alert.id}` : `the rule leaves the topic ${alert.topic}`;
@@ -138,44 +132,4 @@ function judgeFilters(alert: OpenAlert, { next, readsSameData, addedConditions }
 
   const isStillWatched = readsSameData && addedConditions.every((condition) => testTags(condition, tags) === true);
   return isStillWatched ? null : { isCertain: false, why: `the rule may no longer watch ${alertSubject(alert)}` };
-}
-
-/** The conditions that a point must all meet to pass this node. */
-function conditionsIn(node: PipelineNode): readonly Node[] {
-  const expression = node instanceof FromNode || node instanceof WhereNode ? node.condition?.expression : undefined;
-  return expression === undefined ? [] : splitAtAnd(expression);
-}
-
-function splitAtAnd(node: Node): readonly Node[] {
-  return node.kind === 'binary' && node.operator === 'AND' ? [node.left, node.right].flatMap(splitAtAnd) : [node];
-}
-
-const conditionText = (expression: Node): string =>
-  formatExpression({ kind: 'lambda', position: expression.position, expression });
-
-/** Whether a point with these tags may get from a source to this node. */
-function mayReach(node: PipelineNode, tags: Record<string, string>): boolean {
-  if (conditionsIn(node).some((condition) => testTags(condition, tags) === false)) return false;
-  return node.parents.length === 0 || node.parents.some((parent) => mayReach(parent, tags));
-}
-
-const runtime = { nowMs: () => 0, wallNs: () => 0n, zone: utc, backEnd: 'closures' } as const;
-
-/** Whether a point with these tags meets the condition. Undefined if that depends on more than the tags. */
-function testTags(condition: Node, tags: Record<string, string>): boolean | undefined {
-  const isKnownTag = (name: string): boolean => Object.hasOwn(tags, name);
-
-  // Functions such as `strContains` depend only on their arguments. Others may depend on the time or on earlier points.
-  const isStringFunction = (name: string): boolean => name.startsWith('str');
-
-  const parts = new MatchOutcome(conditionText(condition)).conditions;
-  const isDecided = parts.every(
-    ({ references, calls }) => references.every(isKnownTag) && calls.every(isStringFunction),
-  );
-
-  const matcher = compileExpression(condition, runtime);
-  if (!isDecided || !matcher.ok) return undefined;
-
-  const result = matcher.value({ level: 0, changed: false, name: '', taskName: '', durationNs: 0n, tags, fields: {} });
-  return result.ok ? result.value : undefined;
 }

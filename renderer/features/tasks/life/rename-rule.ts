@@ -5,7 +5,8 @@ import { nothingChosen } from '../../../shared/tasks/task-changes.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { showNote } from '../../../ui/toasts.tsx';
 import type { TaskRow } from '../task-rows.ts';
-import { changeRule, chooseAboutAlerts, endEffect, isQuiet, keepEffect, type Dialogue } from './change-rule.ts';
+import { changeRule, type Dialogue } from './change-rule.ts';
+import { chooseAboutAlerts, endEffect, hasNoOpenAlerts, keepEffect } from './open-alerts.ts';
 import { showInstead } from './delete-rule.ts';
 import { alertTopics, findTargets, type RuleCluster } from './rule-cluster.ts';
 
@@ -35,7 +36,7 @@ export function renameDialogue(
   const ask: Dialogue['ask'] = async (plan, { isRetry }) => {
     // The handlers that match only the old name. A retry doesn't mention them again.
     const cutOff = isRetry === true ? [] : plan.cutOff;
-    if (isQuiet(plan) && cutOff.length === 0) return nothingChosen;
+    if (hasNoOpenAlerts(plan) && cutOff.length === 0) return nothingChosen;
 
     const sentences = [
       plan.alerts.length > 0 &&

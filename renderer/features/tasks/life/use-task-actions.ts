@@ -8,7 +8,8 @@ import { nothingChosen } from '../../../shared/tasks/task-changes.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import { showNote } from '../../../ui/toasts.tsx';
 import type { TaskRow, TemplateRow } from '../task-rows.ts';
-import { changeRule, chooseAboutAlerts, endEffect, isQuiet, undoActions, type Dialogue } from './change-rule.ts';
+import { changeRule, undoActions, type Dialogue } from './change-rule.ts';
+import { chooseAboutAlerts, endEffect, hasNoOpenAlerts } from './open-alerts.ts';
 import { deleteRule, showInstead } from './delete-rule.ts';
 import { alertTopics, findTargets, placeText, useRuleCluster, type RuleCluster } from './rule-cluster.ts';
 
@@ -60,7 +61,7 @@ async function disable(cluster: RuleCluster, row: TaskRow): Promise<void> {
 
 export function disablingDialogue(cluster: Pick<RuleCluster, 'name' | 'changes'>, name: string): Dialogue {
   const ask: Dialogue['ask'] = async (plan) => {
-    if (isQuiet(plan)) return nothingChosen;
+    if (hasNoOpenAlerts(plan)) return nothingChosen;
 
     return chooseAboutAlerts(cluster, plan, {
       title: `Disable ${name}?`,
@@ -75,7 +76,7 @@ export function disablingDialogue(cluster: Pick<RuleCluster, 'name' | 'changes'>
   };
 
   // With open alerts, the question above is the confirmation. Without any, a plain one is needed.
-  return { ask, isDestructive: isQuiet };
+  return { ask, isDestructive: hasNoOpenAlerts };
 }
 
 async function reload(cluster: RuleCluster, row: TaskRow): Promise<void> {

@@ -33,39 +33,41 @@ export interface Simulation {
   readonly tried: { readonly at: number; readonly refusal: string | null } | null;
 }
 
-/** A ready-made rule has an incident of its own, which fires within half a minute. For any other, the lab looks for data. */
+/**
+ * There are two ways to make a task fire. A ready-made rule has an incident on a sample host, which fires within half a
+ * minute. For any other task, the lab makes up a series.
+ */
 export function useSimulation(task: string, script: string): Simulation {
   const incidents = useTaskIncidents();
   const actions = useActions();
   const hosts = useHost(({ data }) => data.hosts);
   const [tried, setTried] = useState<Simulation['tried']>(null);
-  const open = incidents.open.find((incident) => incident.task === task);
+  const openSeries = incidents.open.find((incident) => incident.task === task);
 
-  // The ready-made rule that the task was made from, if any. Its incident has the same name.
+  // The ready-made rule that the task was made from, if any. A host's `incident` is the name of such a rule.
   const rule = useMemo(
     () => incidentRule.options.find((id) => isMadeFrom(id, shippedScript(id), { id: task, script })),
     [task, script],
   );
+  const affectedHost = hosts.find(({ incident }) => incident === rule);
+  const host = (affectedHost ?? preferredHost(hosts))?.host;
 
-  const affected = hosts.find(({ incident }) => incident === rule);
-  const host = (affected ?? preferredHost(hosts))?.host;
+  const idle = { task, tried, incident: null, end: null };
+  const fireWithSeries = async () => setTried({ at: wallNow(), refusal: await incidents.raiseTask(task) });
 
-  // A made-up series that is `open` already must be ended as such.
-  const usesMadeUpSeries = rule === undefined || host === undefined || open !== undefined;
-  if (usesMadeUpSeries) {
-    const fire = async () => setTried({ at: wallNow(), refusal: await incidents.raiseTask(task) });
-    return { task, tried, fire, incident: null, end: open === undefined ? null : () => incidents.end(open) };
-  }
+  // A series that the lab is writing already must be ended as a series, even for a ready-made rule.
+  if (openSeries !== undefined) return { ...idle, fire: fireWithSeries, end: () => incidents.end(openSeries) };
+  if (rule === undefined || host === undefined) return { ...idle, fire: fireWithSeries };
 
-  const fire = (): Promise<void> => {
+  const fireOnHost = (): Promise<void> => {
     setTried({ at: wallNow(), refusal: null });
     return actions.incident(host, rule);
   };
 
-  if (affected === undefined) return { task, tried, fire, incident: null, end: null };
+  if (affectedHost === undefined) return { ...idle, fire: fireOnHost };
 
   const incident = `${host} ${ruleIncidents[rule].does}. Meanwhile the lab shortens ${shortTimesText(rule)}.`;
-  return { task, tried, fire, incident, end: () => actions.incident(host, null) };
+  return { task, tried, incident, fire: fireOnHost, end: () => actions.incident(host, null) };
 }
 
 /** A calm host if there is one, and preferably the usual web-03. */
@@ -146,7 +148,7 @@ interface Progress {
 function describeProgress(host: HostState, { task, tried, end }: Simulation): Progress | null {
   if (typeof tried?.refusal === 'string') return { state: 'failed', text: tried.refusal };
 
-  // An event has the time of its data, which for a query is the start of its period.
+  // An event's own time is that of its data, which may lie before the attempt. So the time of its publication counts.
   const triedAt = tried?.at ?? 0;
   const account = eventAccounts(host).find(({ alert }) => alert.task === task && publishedAt(alert) >= triedAt);
   if (account === undefined) {

@@ -11,7 +11,7 @@ import { TextDiffView } from '../../../ui/text-diff.tsx';
 import { ask } from '../life/questions.tsx';
 
 /** The members that have each unexpected script. */
-export type OtherScripts = ReadonlyMap<string, readonly string[]>;
+type OtherScripts = ReadonlyMap<string, readonly string[]>;
 
 /** Reads the script anew, because the list on screen may be seconds old. `seenScripts` are the versions that the user has seen. */
 export async function fetchOtherScripts(

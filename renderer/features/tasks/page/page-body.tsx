@@ -14,7 +14,7 @@ import { useStable } from '../../../ui/use-stable.ts';
 import { ScriptNodes } from '../editor/script-nodes.ts';
 import { TickEditor } from '../editor/tick-editor.tsx';
 import { ScriptDestination } from '../form/destination-fields.tsx';
-import { thresholdVar } from '../form/literal-vars.ts';
+import { thresholdVar } from '../form/var-sections.ts';
 import { RuleForm } from '../form/rule-form.tsx';
 import { ShippedForm } from '../form/shipped-form.tsx';
 import { TemplateForm } from '../form/template-form.tsx';
@@ -99,22 +99,23 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
  * stand-in, so that the chart can show the data.
  */
 function viewSubject({ content, rule, variables }: TaskDraft): Pick<ViewSubject, 'draft' | 'unfinished'> {
-  const draft = versionOf(content);
-  const nothing = { ...draft, script: '' };
+  const version = versionOf(content);
+  const nothing = { ...version, script: '' };
   if (content.isTemplate === true) return { draft: nothing };
 
   const missing = variables.find(({ isMissing, preset }) => isMissing && preset === null);
   if (missing !== undefined) return { draft: nothing, unfinished: `Give ${missing.name} a value.` };
-  if (rule === null || missingIn(rule).length === 0) return { draft };
+  if (rule === null || missingIn(rule).length === 0) return { draft: version };
 
   const standIn = withAmount(rule, 'crit', 0);
   const lacksOnlyThreshold = missingIn(standIn).length === 0;
-  return { draft: lacksOnlyThreshold ? { ...draft, script: scriptOf(standIn) } : nothing, unfinished: askFor(rule) };
+  return { draft: lacksOnlyThreshold ? { ...version, script: scriptOf(standIn) } : nothing, unfinished: askFor(rule) };
 }
 
 /** What one key press changes a threshold by. */
 function thresholdStep(view: RuleView | undefined): number {
-  const highest = Math.max(0, ...(view?.groups ?? []).slice(0, 100).map(({ extreme }) => Math.abs(extreme ?? 0)));
+  const sampledGroups = (view?.groups ?? []).slice(0, 100);
+  const highest = Math.max(0, ...sampledGroups.map(({ extreme }) => Math.abs(extreme ?? 0)));
 
   // The largest power of ten that is at most a twentieth of the highest value.
   return highest > 0 ? 10 ** Math.floor(Math.log10(highest / 20)) : 1;

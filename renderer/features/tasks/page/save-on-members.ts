@@ -21,7 +21,7 @@ import { askAboutRest, changeRule, type Dialogue } from '../life/change-rule.ts'
 import type { RuleCluster } from '../life/rule-cluster.ts';
 import { askForMembers } from './members-dialog.tsx';
 import type { MemberOutcomes } from './members-words.ts';
-import { askToOverwrite, fetchOtherScripts, type OtherScripts } from './overwrite-dialog.tsx';
+import { askToOverwrite, fetchOtherScripts } from './overwrite-dialog.tsx';
 
 /** All that one save needs, whichever members it goes to. */
 export interface SaveOrder {
@@ -50,38 +50,35 @@ export async function saveOnMembers(
   order: SaveOrder,
   members: readonly string[],
 ): Promise<void> {
-  const { content, base } = order;
-  const isNewTask = base === undefined;
+  const { content } = order;
+  const isNewTask = order.base === undefined;
+  const base = order.base ?? '';
 
   // A member that has one of these scripts is no conflict.
-  const seenScripts = [base ?? '', content.script];
+  const seenScripts = [base, content.script];
 
-  /** Why the last attempt was refused as outdated, until the user has been told. */
-  let refusal: string | undefined;
+  /** Shows what others have changed, until nothing new turns up. Returns false if the user keeps their version. */
+  const settleConflicts = async (refusal?: string): Promise<boolean> => {
+    if (isNewTask && refusal === undefined) return true;
 
-  // Somebody may save again while the user is asked, so each answer is followed by another look.
-  for (;;) {
-    const mayConflict = !isNewTask || refusal !== undefined;
-    const others: OtherScripts = mayConflict ? await fetchOtherScripts(api, content, members, seenScripts) : new Map();
-    const hasConflict = others.size > 0 || refusal !== undefined;
+    const others = await fetchOtherScripts(api, content, members, seenScripts);
+    if (others.size === 0 && refusal === undefined) return true;
 
-    if (hasConflict) {
-      const overwrites = await askToOverwrite(cluster.name, {
-        id: content.id,
-        base: base ?? '',
-        others,
-        remark: refusal,
-      });
-      if (!overwrites) return;
+    const overwrites = await askToOverwrite(cluster.name, { id: content.id, base, others, remark: refusal });
+    if (!overwrites) return false;
 
-      seenScripts.push(...others.keys());
-      refusal = undefined;
-    } else {
-      const outdated = await new TaskSave(cluster, order).run(members);
-      if (outdated === null) return;
+    // Somebody may have saved again while the user was being asked.
+    seenScripts.push(...others.keys());
+    return settleConflicts();
+  };
 
-      refusal = failureSentence(outdated);
-    }
+  // The host refuses a save if the rule has changed since it was read. The user is then asked again.
+  let maySave = await settleConflicts();
+  while (maySave) {
+    const outdated = await new TaskSave(cluster, order).run(members);
+    if (outdated === null) return;
+
+    maySave = await settleConflicts(failureSentence(outdated));
   }
 }
 

@@ -20,9 +20,10 @@ import type { RuleDestination } from '../form/use-destination.ts';
 import { isWorthNotice } from '../health/diagnosis.ts';
 import type { HealthRow } from '../health/health-rows.ts';
 import type { Sending, TaskReceiver } from '../health/task-receivers.ts';
-import { quietState, stateLook, subjectsText, useIsQuiet, worstFirst } from '../health/task-state.ts';
+import { stateLabel, stateLook, subjectsText, useKnowsAllAlerts, worstFirst } from '../health/task-state.ts';
 import { useSending, useWirings } from '../health/use-sending.ts';
-import { changeRule, handlerNames } from '../life/change-rule.ts';
+import { changeRule } from '../life/change-rule.ts';
+import { handlerNames } from '../life/open-alerts.ts';
 import { judgeEdit } from '../life/left-behind.ts';
 import { useRuleCluster } from '../life/rule-cluster.ts';
 
@@ -35,11 +36,11 @@ interface StatusLineProps {
 export function StatusLine({ row, content, destination }: StatusLineProps): ReactElement {
   const sending = useSending(row, useWirings());
   const changes = useChanges(row.id);
-  const isQuiet = useIsQuiet();
+  const knowsAllAlerts = useKnowsAllAlerts();
   const alerts = row.firing ?? [];
   const [worst] = worstFirst(alerts);
   const isDisabled = row.enabledOn.length === 0;
-  const hasNoOpenAlert = row.firing?.length === 0 && isQuiet;
+  const hasNoOpenAlert = row.firing?.length === 0 && knowsAllAlerts;
 
   return (
     <div
@@ -47,7 +48,7 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
       aria-label="Status"
       className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-3 gap-y-1 border-b border-line-1 py-1 pr-4 pl-3"
     >
-      {(worst === undefined || isDisabled) && <TaskState row={row} isQuiet={isQuiet} />}
+      {(worst === undefined || isDisabled) && <TaskState row={row} knowsAllAlerts={knowsAllAlerts} />}
       {worst !== undefined && (
         <StatusLink
           glyph={<SeverityGlyph of={worst.level} size={14} />}
@@ -65,10 +66,16 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
 }
 
 /** The task's state apart from its alerts. A remark that gets no line of its own follows it. */
-function TaskState({ row, isQuiet }: { readonly row: HealthRow; readonly isQuiet: boolean }): ReactElement {
+function TaskState({
+  row,
+  knowsAllAlerts,
+}: {
+  readonly row: HealthRow;
+  readonly knowsAllAlerts: boolean;
+}): ReactElement {
   const [diagnosis] = row.diagnoses;
   const { icon, ink } = stateLook(row);
-  const state = row.enabledOn.length === 0 ? 'Disabled' : quietState(row, isQuiet);
+  const state = row.enabledOn.length === 0 ? 'Disabled' : stateLabel(row, knowsAllAlerts);
   const hasRemark = diagnosis.kind !== 'well' && diagnosis.kind !== 'disabled' && !row.diagnoses.some(isWorthNotice);
 
   return (

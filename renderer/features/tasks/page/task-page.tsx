@@ -46,7 +46,7 @@ export function TaskPage(props: TaskPageProps): ReactElement {
   const destination = useDestination(draft);
   const saving = useSaveTask(draft, destination, rows);
   const simulation = useSimulation(draft.content.id, draft.content.script);
-  useHandOver(draft, props);
+  useSwitchToSavedTask(draft, props);
 
   const { content, setScript } = draft;
   const isNew = draft.start !== null;
@@ -56,9 +56,9 @@ export function TaskPage(props: TaskPageProps): ReactElement {
   const page = pageState({ draft, destination, saving, wantedTab, tasks: rows, templates, unreadMember, isTaskRead });
   const { tab, isEdited, whyNoSave } = page;
 
-  // Both are null if the script can't be edited.
-  const format = setScript && (() => setScript(formatScript(content.script)));
+  const format = setScript === null ? null : () => setScript(formatScript(content.script));
 
+  // These are Ctrl S, Ctrl E and Ctrl Shift F.
   usePageKeys({
     s: whyNoSave === null && canChange ? () => void saving.save() : null,
     e: () => setTab(tab === 'form' ? 'script' : 'form'),
@@ -129,7 +129,7 @@ function SaveError({ saving }: { readonly saving: TaskSaving }): ReactElement | 
 const noticeLine = 'shrink-0 border-b border-line-1 py-1.5 pr-4 pl-5 text-xs';
 
 /** Once the members list the new task, its page shows the saved one. A script that was edited meanwhile stays a draft. */
-function useHandOver(
+function useSwitchToSavedTask(
   { start, form, content, setScript }: TaskDraft,
   { rows, templates, onCreated }: TaskPageProps,
 ): void {

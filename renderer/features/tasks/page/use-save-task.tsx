@@ -45,7 +45,7 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
   const api = useMemberApi();
   const allMembers = useMemberNames();
   const cluster = useRuleCluster();
-  const canGoReal = useHost(canSendForReal);
+  const maySendForReal = useHost(canSendForReal);
   const [error, setError] = useState<string | null>(null);
   const isShared = cluster.sharing.isSavedOnce(draft.content);
   const members = useSaveMembers(draft, isShared);
@@ -53,10 +53,11 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
   const isSaving = useRef(false);
 
   const orderFor = (content: TaskContent, next?: () => Promise<void>): SaveOrder => {
-    const { rule, ...dialogue } = judgeRuleEdit(cluster, describeEdit(content, draft, destination, rows));
+    const edit = describeEdit(content, draft, destination, rows);
+    const { rule, ...dialogue } = judgeRuleEdit(cluster, edit);
 
     const prepare = async (): Promise<boolean> => {
-      const service = await saveService(cluster.name, content.id, destination, canGoReal);
+      const service = await saveService(cluster.name, content.id, destination, maySendForReal);
       setError(service.kind === 'failed' ? service.error : null);
       return service.kind === 'ready';
     };
@@ -117,11 +118,12 @@ function useSaveMembers({ start, holders, form }: TaskDraft, isShared: boolean):
   return candidates.filter((name) => isShared || !form.leftOut.includes(name));
 }
 
-/** Records in the draft how far a save has got. What the user enters while the members are answering stays a draft. */
+/** Records in the draft how far a save has got: `onDefined` once a member has the task, and `onSaved` once all have it. */
 function useSavedMarks({ start, form, content, text, change, discardForm }: TaskDraft) {
-  const latest = useRef(form);
+  // In the callbacks below, `form` is the form as it was when the save began. The user may go on typing meanwhile.
+  const latestForm = useRef(form);
   useEffect(() => {
-    latest.current = form;
+    latestForm.current = form;
   });
 
   const isNew = start !== null;
@@ -130,7 +132,8 @@ function useSavedMarks({ start, form, content, text, change, discardForm }: Task
     // Once one member has a new task, its name is fixed, and further attempts change that task.
     onDefined: () => (isNew ? change({ name: content.id, changes: content.id }) : text.onSaved(content.script)),
     onSaved: () => {
-      const isFormUnchanged = latest.current === form;
+      // What the user has entered during the save stays a draft.
+      const isFormUnchanged = latestForm.current === form;
       if (isNew) change({ isSaved: true });
       else if (isFormUnchanged) discardForm();
     },
@@ -156,12 +159,15 @@ type ServiceOutcome =
   | { readonly kind: 'ready' | 'cancelled' }
   | { readonly kind: 'failed'; readonly error: string | null };
 
-/** Asks about the receiver's service, and saves its settings. `canGoReal` is true if the lab may be switched to real alerts. */
+/**
+ * Asks about the receiver's service, and saves its settings. `maySendForReal` is true if the lab may be switched to
+ * real alerts.
+ */
 async function saveService(
   cluster: string,
   task: string,
   destination: RuleDestination,
-  canGoReal: boolean,
+  maySendForReal: boolean,
 ): Promise<ServiceOutcome> {
   const { handler, service, changesService, isNewOutside } = destination;
   if (handler === null) return { kind: 'ready' };
@@ -181,7 +187,7 @@ async function saveService(
 
   // The dialog itself switches the lab, which must happen before the rule's first alert.
   const added = handlerReceiver(handler, [task]);
-  if (canGoReal && isNewOutside)
+  if (maySendForReal && isNewOutside)
     await ask<'yes' | 'no'>(cluster, (answer) => <SendForRealDialog added={added} onClose={answer} />);
   return { kind: 'ready' };
 }

@@ -41,11 +41,10 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
 
   const hasFile = (id: string): boolean => files.some(({ kind, path }) => kind === 'task' && idOfFile(path) === id);
   const withoutFile = tasks.map(({ id }) => id).filter((id) => !hasFile(id));
-  const rows = treeRows(files, withoutFile).filter(({ key }) =>
-    key.toLowerCase().includes(filter.trim().toLowerCase()),
-  );
+  const searched = filter.trim().toLowerCase();
+  const rows = treeRows(files, withoutFile).filter(({ key }) => key.toLowerCase().includes(searched));
 
-  // A row's `file` is null for a task that only the members have.
+  // A row's key is its file's path. For a task that only the members have, `file` is null, and the key is the task's ID.
   const chosen = findRow(rows, wanted);
   const taskId = chosen?.file?.kind === 'task' ? idOfFile(chosen.key) : chosen?.key;
   const task = tasks.find(({ id }) => id === taskId);
@@ -136,24 +135,26 @@ function TaskWithoutFile({ id }: { readonly id: string }): ReactElement {
 
 /** Counts the files that are unsaved, wrong or in conflict. A click opens the first of them. */
 function FileFacts({ files }: { readonly files: readonly ShownFile[] }): ReactElement {
-  const facts = (['unsaved', 'error', 'conflict'] as const).map((kind) =>
-    files.filter(({ state }) => state.kind === kind),
-  );
   return (
     <>
-      {facts.map(([first, ...rest]) =>
-        first === undefined ? null : (
-          <Fact key={first.state.kind}>
+      {(['unsaved', 'error', 'conflict'] as const).map((kind) => {
+        const inState = files.filter(({ state }) => state.kind === kind);
+        const [first] = inState;
+        if (first === undefined) return null;
+
+        const words = kind === 'error' && inState.length > 1 ? 'have errors' : first.state.text;
+        return (
+          <Fact key={kind}>
             <button
               type="button"
               className={classes('underline-offset-2 hover:underline', first.state.ink)}
               onClick={() => session.setState({ task: first.path })}
             >
-              {rest.length + 1} {rest.length > 0 && first.state.kind === 'error' ? 'have errors' : first.state.text}
+              {inState.length} {words}
             </button>
           </Fact>
-        ),
-      )}
+        );
+      })}
     </>
   );
 }

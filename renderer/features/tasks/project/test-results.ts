@@ -14,7 +14,7 @@ import { testBases, testNameOf } from './test-basis.ts';
 
 export type TestsAnswer = Answer<RequestOutput<'tests.run'>>;
 
-/** `basis` says what the test ran on (see `testBases`). */
+/** `basis` stands for the texts that the test ran on. Once they change, the result is outdated. */
 type KeptResult = TestResult & { readonly basis: string | undefined };
 
 /** The newest result of each test, for each lab. */
@@ -36,11 +36,14 @@ export function useCurrentResults(project: ProjectState): readonly TestResult[] 
 }
 
 function unsavedTexts(project: ProjectState, drafts: ReturnType<typeof useDrafts>): Record<string, string> {
-  const unsaved = project.files.map(({ path }) => [path, drafts.get(fileDraftName(project, path))?.text] as const);
-  return Object.fromEntries(unsaved.flatMap(([path, text]) => (text === undefined ? [] : [[path, text]])));
+  const unsaved = project.files.flatMap(({ path }) => {
+    const draft = drafts.get(fileDraftName(project, path));
+    return draft === undefined ? [] : [[path, draft.text] as const];
+  });
+  return Object.fromEntries(unsaved);
 }
 
-/** Runs tests and remembers their results. Null if a later run has begun meanwhile. */
+/** Runs tests and remembers their results, each with its entry in `bases`. Null if a later run has begun meanwhile. */
 export async function runTests(
   bridge: LabBridge,
   current: CurrentScripts,
@@ -58,9 +61,9 @@ export async function runTests(
   // A run of `only` some tests keeps the results of the others.
   const isPartialRun = current.only !== undefined;
   const earlier = useResults.getState().get(bridge) ?? [];
-  const others = earlier.filter(({ name }) => isPartialRun && !tests.some((test) => test.name === name));
+  const kept = isPartialRun ? earlier.filter(({ name }) => !tests.some((test) => test.name === name)) : [];
 
-  useResults.setState((byLab) => new Map(byLab).set(bridge, [...others, ...tests]), true);
+  useResults.setState((byLab) => new Map(byLab).set(bridge, [...kept, ...tests]), true);
   return answer;
 }
 

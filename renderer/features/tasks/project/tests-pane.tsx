@@ -1,13 +1,13 @@
 /** The tests of the open file. They run with the drafts whenever the user pauses. */
 import { CircleCheck, CircleX, FilePen, FlaskConical, PanelRightClose } from 'lucide-react';
-import { useEffect, useState, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 import type { TestResult } from '../../../../electron/contract/requests.ts';
 import { commandLine } from '../../../../electron/contract/shell-word.ts';
 import { withExpectedAlerts, withSentMessages } from '../../../../member/authoring/script-tests/update-test.ts';
 import { changeDraft } from '../../../shared/app/drafts.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
-import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
+import { useHost } from '../../../shared/app/lab-context.tsx';
 import { session } from '../../../shared/app/session.ts';
 import { setInspector } from '../../../shared/app/use-inspector.ts';
 import { fileDraftName, idOfFile } from '../../../shared/project/use-project.ts';
@@ -17,20 +17,17 @@ import { classes } from '../../../ui/class-names.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { textDiff, TextDiffView } from '../../../ui/text-diff.tsx';
-import { useStable } from '../../../ui/use-stable.ts';
 import { useDataChoice } from '../view/data-choice.ts';
 import { resultOf, type ShownFile } from './file-state.ts';
-import { testBases } from './test-basis.ts';
 import { TestOutcome } from './test-outcome.tsx';
-import { runTests, useTestResults } from './test-results.ts';
+import { useTestResults } from './test-results.ts';
+import { useAutomaticRun } from './use-automatic-run.ts';
 
 interface TestsPaneProps {
   readonly project: ProjectState;
   readonly files: readonly ShownFile[];
   readonly file: ShownFile;
 }
-
-const pauseMs = 600;
 
 /** The file itself if it is a test, and else the tests of its script and of the whole project. */
 function testsFor(file: ShownFile, files: readonly ShownFile[]): readonly ShownFile[] {
@@ -40,8 +37,9 @@ function testsFor(file: ShownFile, files: readonly ShownFile[]): readonly ShownF
   const testedPaths = new Set<string | undefined>([file, ...users].map(({ path }) => path));
 
   return files.filter((test) => {
-    const testsAll = test.testsProject === true && file.kind !== 'test';
-    return test.kind === 'test' && (test === file || testsAll || testedPaths.has(test.uses[0]));
+    const [testedScript] = test.uses;
+    const testsWholeProject = test.testsProject === true && file.kind !== 'test';
+    return test.kind === 'test' && (test === file || testsWholeProject || testedPaths.has(testedScript));
   });
 }
 
@@ -134,41 +132,6 @@ function ShowDataButton({
   };
 
   return <Button onClick={show}>Show its data</Button>;
-}
-
-/** Runs these tests a moment after any of their files has changed. */
-function useAutomaticRun(
-  project: ProjectState,
-  files: readonly ShownFile[],
-  tests: readonly ShownFile[],
-): { readonly isRunning: boolean; readonly error: string | null } {
-  const { bridge } = useLab();
-  const unsaved = Object.fromEntries(
-    files.flatMap(({ path, draft }) => (draft === undefined ? [] : [[path, draft.text]])),
-  );
-  const wanted = useStable({
-    only: tests.filter(({ isOnDisk }) => isOnDisk).map(({ path }) => path),
-    drafts: unsaved,
-    bases: [...testBases(project, unsaved)],
-  });
-
-  // The last run that has ended, and what it was a run `of`.
-  const [done, setDone] = useState<{ readonly of: unknown; readonly error: string | null }>({ of: null, error: null });
-
-  useEffect(() => {
-    const { only, drafts, bases } = wanted;
-    if (only.length === 0) return undefined;
-
-    const run = async (): Promise<void> => {
-      const answer = await runTests(bridge, { only, drafts }, new Map(bases));
-      if (answer !== null) setDone({ of: wanted, error: answer.ok ? null : answer.error.message });
-    };
-
-    const timer = setTimeout(() => void run(), pauseMs);
-    return () => clearTimeout(timer);
-  }, [bridge, wanted]);
-
-  return { isRunning: wanted.only.length > 0 && done.of !== wanted, error: done.error };
 }
 
 interface VerdictProps {

@@ -27,8 +27,8 @@ interface RecordDialogProps {
   readonly onRecord: (member: string, id: string) => void;
 }
 
-const lengths = { '1m': 60, '5m': 300, '15m': 900, '1h': 3_600 } as const;
-type Length = keyof typeof lengths;
+const lengthSeconds = { '1m': 60, '5m': 300, '15m': 900, '1h': 3_600 } as const;
+type Length = keyof typeof lengthSeconds;
 const lengthNames: Readonly<Record<Length, string>> = { '1m': '1 min', '5m': '5 min', '15m': '15 min', '1h': '1 h' };
 
 const whatHappens: Readonly<Record<RecordKind, string>> = {
@@ -36,10 +36,12 @@ const whatHappens: Readonly<Record<RecordKind, string>> = {
   query: 'The member queries InfluxDB once and stores the result, so every replay sees the same points.',
 };
 
+/** What the dialog shows and does. `member` and `task` are the ones in effect, and are empty if there is none. */
 interface RecordForm {
   readonly members: readonly string[];
   readonly member: string;
-  readonly streams: readonly { readonly value: string; readonly name: string }[];
+  /** The member's stream tasks. */
+  readonly taskOptions: readonly { readonly value: string; readonly name: string }[];
   readonly task: string;
   readonly command: string;
   /** What the user must do before recording can start. Null if nothing is missing. */
@@ -48,18 +50,20 @@ interface RecordForm {
   readonly record: () => Promise<void>;
 }
 
-interface Filled {
+/** What the user has entered. `member` and `task` are empty until they are chosen. */
+interface Entered {
   readonly member: string;
   readonly name: string;
   readonly task: string;
   readonly length: Length;
   readonly query: string;
+  /** The type of task that a recorded query is for. */
   readonly type: 'stream' | 'batch';
 }
 
-const blank: Filled = { member: '', name: '', task: '', length: '1m', query: '', type: 'stream' };
+const blank: Entered = { member: '', name: '', task: '', length: '1m', query: '', type: 'stream' };
 
-function missingIn(kind: RecordKind, { member, name, task, query }: Filled): string | null {
+function missingIn(kind: RecordKind, { member, name, task, query }: Entered): string | null {
   if (member === '') return 'To record, start a member.';
   if (kind === 'stream' && task === '') return 'To record, choose a member with a stream task.';
 
@@ -70,20 +74,20 @@ function missingIn(kind: RecordKind, { member, name, task, query }: Filled): str
   return empty.length === 0 ? null : `To record, enter ${listed(empty)}.`;
 }
 
-function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: Filled): RecordForm {
+function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, entered: Entered): RecordForm {
   const api = useMemberApi();
 
   // Until the user chooses, the first member and its first stream task count. Each is empty if there is none.
   const members = useAnswering();
-  const member = members.find((name) => name === filled.member) ?? members[0] ?? '';
+  const member = members.find((name) => name === entered.member) ?? members[0] ?? '';
   const target = useHost((host) => host.members.find(({ name }) => name === member));
   const catalog = useCatalog(member === '' ? null : member);
   const tasks = (catalog?.tasks ?? []).filter(({ type }) => type === 'stream');
-  const streams = tasks.map((stream) => ({ value: stream.id, name: factsOf(stream).name }));
-  const task = (tasks.find(({ id }) => id === filled.task) ?? tasks[0])?.id ?? '';
+  const taskOptions = tasks.map((stream) => ({ value: stream.id, name: factsOf(stream).name }));
+  const task = (tasks.find(({ id }) => id === entered.task) ?? tasks[0])?.id ?? '';
   const [error, setError] = useState<string | null>(null);
 
-  const { name, length, query, type } = filled;
+  const { name, length, query, type } = entered;
   const id = idFor(name);
   const words =
     kind === 'stream'
@@ -94,13 +98,13 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
   return {
     members,
     member,
-    streams,
+    taskOptions,
     task,
     command,
     error,
-    missing: missingIn(kind, { ...filled, member, task }),
+    missing: missingIn(kind, { ...entered, member, task }),
     record: async () => {
-      const stop = new Date(wallNow() + lengths[length] * 1_000).toISOString();
+      const stop = new Date(wallNow() + lengthSeconds[length] * 1_000).toISOString();
       const json = kind === 'stream' ? { id, task, stop } : { id, query, type };
       const answer = await api.change(member, { ...createRecording(kind, json), command });
       if (!answer.ok) return setError(answer.error.message);
@@ -113,9 +117,9 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
 
 export function RecordDialog(props: RecordDialogProps): ReactElement {
   const { kind, onKind, onClose } = props;
-  const [filled, setFilled] = useState(blank);
-  const { members, member, streams, task, command, missing, error, record } = useRecordForm(props, filled);
-  const set = (part: Partial<Filled>): void => setFilled({ ...filled, ...part });
+  const [entered, setEntered] = useState(blank);
+  const { members, member, taskOptions, task, command, missing, error, record } = useRecordForm(props, entered);
+  const set = (part: Partial<Entered>): void => setEntered({ ...entered, ...part });
 
   return (
     <Dialog
@@ -152,7 +156,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
         </div>
         <TextField
           label="Name"
-          value={filled.name}
+          value={entered.name}
           hint="For example: alert for web-03"
           onChange={(name) => set({ name })}
         />
@@ -161,19 +165,19 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
             <SelectField
               label="Task to record"
               value={task}
-              options={streams}
-              hint={streams.length === 0 ? 'This member has no stream tasks.' : undefined}
+              options={taskOptions}
+              hint={taskOptions.length === 0 ? 'This member has no stream tasks.' : undefined}
               onChange={(wanted) => set({ task: wanted })}
             />
             <SelectField
               label="For"
-              value={filled.length}
-              options={(Object.keys(lengths) as Length[]).map((value) => ({ value, name: lengthNames[value] }))}
+              value={entered.length}
+              options={(Object.keys(lengthSeconds) as Length[]).map((value) => ({ value, name: lengthNames[value] }))}
               onChange={(length) => set({ length })}
             />
           </div>
         ) : (
-          <QueryField value={filled.query} onChange={(query) => set({ query })} />
+          <QueryField value={entered.query} onChange={(query) => set({ query })} />
         )}
         <div className="grid grid-cols-2 gap-3">
           <SelectField
@@ -185,7 +189,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
           {kind === 'query' && (
             <SelectField
               label="Task type"
-              value={filled.type}
+              value={entered.type}
               options={[
                 { value: 'stream', name: 'stream' },
                 { value: 'batch', name: 'batch' },

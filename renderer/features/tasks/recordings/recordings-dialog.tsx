@@ -2,13 +2,12 @@
 import { CircleDot, Database, Film, Send } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { kapacitorCommand } from '../../../../electron/contract/kapacitor-command.ts';
-import { commandLine, curl } from '../../../../electron/contract/shell-word.ts';
-import { createRecording, createReplay } from '../../../../member/api/routes/recordings.ts';
+import { commandLine } from '../../../../electron/contract/shell-word.ts';
+import { createReplay } from '../../../../member/api/routes/recordings.ts';
 import { isCancelled, useMemberApi } from '../../../shared/api/member-api.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
-import { useCanChange, useHost, useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
-import { apiUrl } from '../../../state/selectors/commands.ts';
+import { useCanChange, useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
 import { hourMinute } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
@@ -23,6 +22,7 @@ import { DeleteRecording } from './delete-recording.tsx';
 import { RecordDialog, type RecordKind } from './record-dialog.tsx';
 import { titleOf, useRecorded, useRecordedFacts, type Recorded } from './recorded.ts';
 import { RecordingList, StopButton } from './recording-list.tsx';
+import { useLastMinutesAsRecording } from './use-last-minutes.ts';
 
 const keyOf = ({ member, id }: Pick<Recorded, 'member' | 'id'>): string => `${member} ${id}`;
 
@@ -38,12 +38,13 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
   const canChange = useCanChange();
   const replayed = useDataChoice(({ recording }) => recording);
   const [chosenKey, setChosenKey] = useState<string | null>(replayed && keyOf(replayed));
+  const shown = recordings?.find((recorded) => keyOf(recorded) === chosenKey) ?? recordings?.[0];
+  const show = (member: string, id: string): void => setChosenKey(keyOf({ member, id }));
+  const recordLastMinutes = useLastMinutesAsRecording(show);
 
   // Each is null unless its dialog is open: the one that records this kind of data, or the one that deletes.
   const [recordKind, setRecordKind] = useState<RecordKind | null>(null);
   const [deleting, setDeleting] = useState<Deletion | null>(null);
-  const shown = recordings?.find((recorded) => keyOf(recorded) === chosenKey) ?? recordings?.[0];
-  const recordLastMinutes = useLastMinutesAsRecording((member, id) => setChosenKey(keyOf({ member, id })));
 
   const replayShown = (): void => {
     if (shown !== undefined)
@@ -55,12 +56,7 @@ export function RecordingsDialog({ task, onClose }: RecordingsDialogProps): Reac
   if (deleting !== null) return <DeleteDialog {...deleting} onClose={() => setDeleting(null)} />;
   if (recordKind !== null)
     return (
-      <RecordDialog
-        kind={recordKind}
-        onKind={setRecordKind}
-        onClose={() => setRecordKind(null)}
-        onRecord={(member, id) => setChosenKey(keyOf({ member, id }))}
-      />
+      <RecordDialog kind={recordKind} onKind={setRecordKind} onClose={() => setRecordKind(null)} onRecord={show} />
     );
 
   const recordButtons = canChange && (
@@ -220,49 +216,4 @@ function ReplayOnMember({
       />
     </div>
   );
-}
-
-/** Returns a function that creates a recording from the data that the lab wrote in the last 5 minutes. */
-function useLastMinutesAsRecording(onRecord: (member: string, id: string) => void): () => Promise<void> {
-  const { bridge, feed } = useLab();
-  const api = useMemberApi();
-  const fail = (original: string): void =>
-    showNote({ title: 'Could not create the recording.', original, tone: 'bad' });
-
-  return async () => {
-    const member = feed.store.getState().host?.members.find(({ process }) => process === 'running');
-    const recent = await bridge.request('data.recent', { seconds: 300 });
-    if (!recent.ok) return fail(recent.error.message);
-    if (recent.value.writes.length === 0) return fail('The lab has no data from the last 5 minutes.');
-    if (member === undefined) return fail('No member is running.');
-
-    const id = 'last_5_minutes';
-    const request = createRecording('points', { id, writes: mergeWrites(recent.value.writes) });
-    const command = commandLine(curl, '--data-binary', `@${id}.json`, apiUrl(member, request));
-    const made = await api.change(member.name, { ...request, command });
-    if (made.ok) onRecord(member.name, id);
-    else fail(made.error.message);
-  };
-}
-
-interface Write {
-  readonly db: string;
-  readonly rp: string;
-  readonly lines: string;
-}
-
-/**
- * Merges consecutive writes to the same database and retention policy. The lab writes every second, so there are many
- * small writes.
- */
-function mergeWrites(writes: readonly Write[]): readonly Write[] {
-  const merged: Write[] = [];
-  for (const write of writes) {
-    const last = merged.at(-1);
-    if (last?.db === write.db && last.rp === write.rp)
-      merged[merged.length - 1] = { ...last, lines: last.lines + write.lines };
-    else merged.push(write);
-  }
-
-  return merged;
 }

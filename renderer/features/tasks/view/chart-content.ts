@@ -31,9 +31,9 @@ interface ChartContent {
   readonly lanes: readonly ChartLane[];
 }
 
-const mostStates = 8;
-const mostBars = 1_000;
-const shortestMs = 60_000;
+const mostStateLanes = 8;
+const mostSpellsInLane = 1_000;
+const shortestChartMs = 60_000;
 
 /** A number is drawn as a line for each group, and a state as a lane for each. */
 export function chartContent(input: ChartInput): ChartContent {
@@ -41,23 +41,28 @@ export function chartContent(input: ChartInput): ChartContent {
   const drawn = view.groups.filter(({ curve }) => curve !== undefined);
 
   // A live chart begins with its first point, because a young lab's data would be a sliver of the whole range.
-  const curveStarts = drawn.map(({ curve }) => curve?.[0]?.[0] ?? Infinity);
-  const firstMs = Math.min(view.toMs - shortestMs, ...curveStarts);
+  const firstMs = Math.min(view.toMs - shortestChartMs, ...drawn.map(firstPointMs));
   const fromMs = isLive ? Math.max(view.fromMs, firstMs) : view.fromMs;
 
   const thresholds = hasLevels ? chartThresholds(view) : [];
   const lanes = hasLevels ? levelLanes(input) : [];
   if (view.kind === 'value') return { fromMs, thresholds, lanes, lines: valueLines(drawn, input) };
 
-  const states = drawn.slice(0, mostStates).map((group) => stateLane(group));
+  const states = drawn.slice(0, mostStateLanes).map((group) => stateLane(group));
   return { fromMs, thresholds, lanes: [...states, ...lanes], lines: [] };
+}
+
+function firstPointMs({ curve = [] }: ViewGroup): number {
+  const [atMs = Infinity] = curve[0] ?? [];
+  return atMs;
 }
 
 function valueLines(groups: readonly ViewGroup[], { rows, chosen, hasLevels, isEdited }: ChartInput): ChartLine[] {
   // A line gets a level's colour only if it shows why: the replay agrees with the members, and no other `field` than
   // the charted one decides the level.
   const explained = rows.filter((row) => row.verdict !== 'differs' && row.group?.field === null);
-  const levels = new Map(hasLevels && !isEdited ? explained.map(({ key, level }) => [key, level]) : []);
+  const coloured = hasLevels && !isEdited ? explained : [];
+  const levels = new Map(coloured.map(({ key, level }) => [key, level]));
 
   return groups.map((group) => {
     const calmTone = group.key === chosen?.key ? 'chosen' : undefined;
@@ -71,8 +76,9 @@ function levelLanes(input: ChartInput): readonly ChartLane[] {
 
   const group = view.groups.find(({ key }) => key === chosen.key);
 
-  // An edit gets a lane for each version. With a `cause`, the replay differs from the members, and would mislead.
-  if (isEdited && group !== undefined && chosen.cause === undefined) return versionLanes(group);
+  // An edit gets a lane for each version, unless the replay differs from the members, and so would mislead.
+  const differsFromMembers = chosen.cause !== undefined;
+  if (isEdited && group !== undefined && !differsFromMembers) return versionLanes(group);
 
   const lane =
     recorded === null
@@ -91,5 +97,5 @@ function othersLane({ view, chosen, recordedOthers }: ChartInput): readonly Char
   // The worst level is drawn last, and so on top.
   const spells = raised.flatMap((group) => group.spells).sort((a, b) => levelRank(a.level) - levelRank(b.level));
   const note = raised.length === 1 ? first.name : counted(raised.length, 'group');
-  return [{ label: 'Others', spells: spells.slice(-mostBars), isRecord: recordedOthers !== null, note }];
+  return [{ label: 'Others', spells: spells.slice(-mostSpellsInLane), isRecord: recordedOthers !== null, note }];
 }

@@ -130,7 +130,7 @@ export function useTryData(source: TrySource | null): TryDataState {
   const { bridge } = useLab();
   const isLab = useIsLab();
 
-  // As text, an equal source doesn't restart the effect.
+  // Callers pass a new object in each render. Its JSON stays the same, and also says which source the state is for.
   const key = JSON.stringify(source);
   const [state, setState] = useState({ key, read: nothingYet });
 
@@ -138,14 +138,16 @@ export function useTryData(source: TrySource | null): TryDataState {
     const wanted = JSON.parse(key) as TrySource | null;
     if (wanted === null) return;
 
-    return keepReading(bridge, wanted, { isLab }, (answer) =>
+    // After a failed refresh, the same source keeps its last data.
+    const show = (answer: Result<TryData, HostError>): void =>
       setState((before) => {
         if (answer.ok) return { key, read: { data: answer.value, error: null } };
 
         const lastData = before.key === key ? before.read.data : null;
         return { key, read: { data: lastData, error: answer.error } };
-      }),
-    );
+      });
+
+    return keepReading(bridge, wanted, { isLab }, show);
   }, [bridge, key, isLab]);
 
   return state.key === key ? state.read : nothingYet;

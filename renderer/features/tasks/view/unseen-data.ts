@@ -34,12 +34,14 @@ export function unseenData(
   }
 
   for (const place of placesOf(task)) {
-    const astray = arrivals.find(
-      ({ db, rp, measurement }) => db === place.db && rp === '' && reads(place, measurement),
-    );
-    if (astray === undefined || received.some(({ measurement }) => measurement === astray.measurement)) continue;
+    const withoutPolicy = arrivals.filter(({ db, rp }) => db === place.db && rp === '');
+    const missed = withoutPolicy.find(({ measurement }) => reads(place, measurement));
+    if (missed === undefined) continue;
 
-    const text = `${astray.measurement} has arrived without a retention policy, so this task does not get it. Write with rp=${place.rp}.`;
+    const alsoArrivesRightly = received.some(({ measurement }) => measurement === missed.measurement);
+    if (alsoArrivesRightly) continue;
+
+    const text = `${missed.measurement} has arrived without a retention policy, so this task does not get it. Write with rp=${place.rp}.`;
     return { kind: 'no-policy', text };
   }
 

@@ -9,19 +9,23 @@ import type { Claim } from '../../../shared/rule-view/claims.ts';
 import type { GroupSpells } from './chart-content.ts';
 import type { ViewPaneState } from './use-view-pane.ts';
 
-/** A group's spells as the members have recorded them. An original knows only what is open. Null without a record. */
+/**
+ * The periods in which the members had a group raised, or null if nothing is known. An original keeps no history, so
+ * there only the open alert counts.
+ */
 export function useRecordedSpells(
   pane: ViewPaneState,
   claim: Claim | undefined,
   fromMs: number,
 ): readonly Spell[] | null {
-  const entries = useHistory(pane, { isEnabled: claim !== undefined, alertId: claim?.id })?.entries ?? null;
+  const history = useHistory(pane, { isEnabled: claim !== undefined, alertId: claim?.id });
   if (pane.record === null || claim === undefined) return null;
 
-  const isAnythingKnown = entries !== null || claim.alert !== undefined;
+  const isAnythingKnown = history !== null || claim.alert !== undefined;
   if (!isAnythingKnown) return null;
 
-  return spellsSince(fromMs, recordedChanges(entries ?? [], claim.id, isBatchTask(pane)), claim);
+  const changes = recordedChanges(history?.entries ?? [], claim.id, isBatchTask(pane));
+  return spellsSince(fromMs, changes, claim);
 }
 
 /** The same for all groups but the chosen one. Null unless one page of the history has the whole range. */
@@ -43,10 +47,8 @@ export function useOtherGroupsSpells(
     const claim = claims.get(id);
     const changes = recordedChanges(byId.get(id) ?? [], id, isBatchTask(pane));
     const alert = open.get(id);
-    return {
-      name: claim?.name ?? id,
-      spells: spellsSince(fromMs, changes, { alert, sinceMs: claim?.sinceMs ?? alert?.sinceMs ?? 0 }),
-    };
+    const sinceMs = claim?.sinceMs ?? alert?.sinceMs ?? 0;
+    return { name: claim?.name ?? id, spells: spellsSince(fromMs, changes, { alert, sinceMs }) };
   });
 }
 
@@ -69,9 +71,7 @@ function useHistory({ record, subject, choice }: ViewPaneState, { isEnabled, ale
 
 const isBatchTask = ({ subject }: ViewPaneState): boolean => subject.row?.model.type === 'batch';
 
-/**
- * The stretches of time with a raised level. `alert` is the group's open alert, and a spell that goes on has no end.
- */
+/** `alert` is the group's open alert, if it has one, and `sinceMs` when that began. A spell that goes on has no `toMs`. */
 function spellsSince(
   fromMs: number,
   changes: readonly RecordedChange[],

@@ -21,22 +21,22 @@ export interface SampleView extends ViewState {
   readonly data: TryData | null;
 }
 
+/** The worker's latest answer, with the question and the data that it is for. */
 interface Answered {
-  /** The last replay of this data. It stays while a later one fails. */
-  readonly seen: Seen | null;
-  readonly last: ViewAnswer;
-  /** What `last` answers. */
+  readonly answer: ViewAnswer;
   readonly question: unknown;
   readonly data: TryData;
+  /** The last replay of this data that has succeeded. It stays on screen while a later one fails. */
+  readonly lastSuccess: Seen | null;
 }
 
-/** Replays the question on the chosen data. A replay that succeeds is of the kind `seen`. With null, nothing runs. */
+/** Replays the script in `asked` on the chosen data. With null, nothing runs. */
 export function useSampleView(asked: ViewQuestion<ScriptVersion> | null, choice: DataChoice): SampleView {
   const question = useStable(asked);
   const { measurement, lagMs } = useMemo(() => scriptNeeds(question?.draft), [question]);
   const source = useStable(question && chosenSource(choice, measurement));
   const { data, error } = useTryData(source);
-  const [state, setState] = useState<Answered | null>(null);
+  const [answered, setAnswered] = useState<Answered | null>(null);
 
   useEffect(() => {
     if (question === null || data === null) return undefined;
@@ -44,15 +44,18 @@ export function useSampleView(asked: ViewQuestion<ScriptVersion> | null, choice:
     // After pasted lines, the clock runs on until every query has read the last one.
     const restMs = choice.kind === 'lines' ? lagMs : 0;
     const input = replayInput(question, data, restMs);
-    let cancel = (): void => undefined;
 
-    const show = (last: ViewAnswer): void =>
-      setState((before) => {
-        const kept = before?.data === data ? before.seen : null;
-        return { seen: last.kind === 'seen' ? last : kept, last, question, data };
+    // The answer of a replay that has succeeded is of the kind `seen`.
+    const show = (answer: ViewAnswer): void =>
+      setAnswered((before) => {
+        const earlierSuccess = before?.data === data ? before.lastSuccess : null;
+        return { answer, question, data, lastSuccess: answer.kind === 'seen' ? answer : earlierSuccess };
       });
 
-    const timer = setTimeout(() => (cancel = startSeeing(input, show)), typingPauseMs);
+    let cancel = (): void => undefined;
+    const timer = setTimeout(() => {
+      cancel = startSeeing(input, show);
+    }, typingPauseMs);
 
     return () => {
       clearTimeout(timer);
@@ -60,13 +63,14 @@ export function useSampleView(asked: ViewQuestion<ScriptVersion> | null, choice:
     };
   }, [question, data, lagMs, choice.kind]);
 
-  const current = state?.data === data ? state : null;
+  // An answer for other data is not shown. One for an earlier question is, until the next one arrives.
+  const current = answered?.data === data ? answered : null;
   const dataTrouble = error === null ? null : ({ kind: 'failed', cause: 'data', message: error.message } as const);
-  const replayTrouble = current === null || current.last.kind === 'seen' ? null : current.last;
+  const replayTrouble = current === null || current.answer.kind === 'seen' ? null : current.answer;
 
   return {
     data,
-    seen: current?.seen ?? null,
+    seen: current?.lastSuccess ?? null,
     trouble: dataTrouble ?? replayTrouble,
     isBusy: source !== null && error === null && current?.question !== question,
     allow: readAgain,

@@ -39,8 +39,9 @@ export interface ViewPaneState extends ViewState {
   readonly claims: readonly Claim[];
   readonly chosen: GroupChoice | null;
   readonly choose: (group: GroupChoice) => void;
-  /** The chosen group over the whole range, if that was shortened for all. */
-  readonly alone: RuleView | undefined;
+  /** If there was too much data to replay all groups over the whole range: a whole replay of only the chosen group. */
+  readonly chosenAlone: RuleView | undefined;
+  /** Chooses which of the rule's tested values is charted, by its index. */
   readonly setChart: (chart: number) => void;
   /** The node whose details are open. */
   readonly step: string | null;
@@ -53,6 +54,8 @@ const mostDrawnAlerts = 12;
 
 export function useViewPane(subject: ViewSubject): ViewPaneState {
   const { draft, row } = subject;
+
+  // A new rule's name changes while it is typed, so its choice of data is kept under a fixed ID.
   const newRuleId = useId();
   const choice = useChoiceFor(draft.task, row?.id ?? newRuleId);
   const [chosen, choose] = useState<GroupChoice | null>(null);
@@ -70,7 +73,9 @@ export function useViewPane(subject: ViewSubject): ViewPaneState {
   const canReplay = !isHidden && draft.script.trim() !== '';
   const question = canReplay ? { draft, saved: isEdited ? saved : null, chart, wanted, step: step ?? undefined } : null;
 
-  const { replay, sample, alone } = useReplay(question, choice, chosen);
+  const { replay, sample, chosenAlone } = useReplay(question, choice, chosen);
+
+  // `seen` is the last replay that has succeeded, with its result in `sight`. `trouble` says why the latest has failed.
   const lastSeen = canReplay ? replay.seen : null;
   const replayTrouble = canReplay ? replay.trouble : null;
 
@@ -94,7 +99,7 @@ export function useViewPane(subject: ViewSubject): ViewPaneState {
     claims,
     chosen,
     choose,
-    alone,
+    chosenAlone,
     setChart,
     step,
     openStep,
@@ -108,13 +113,15 @@ function useReplay(question: Parameters<typeof useSampleView>[0], choice: DataCh
   const live = useRuleView(isLive ? question : null, { lengthMs });
   const sampled = useSampleView(isLive ? null : question, choice);
 
-  // If the range was shortened for all groups, the chosen one is read again by itself.
-  const readsAlone = isLive && chosen !== null && live.seen?.read.isShortened === true && live.seen.sight.canIsolate;
+  // If the range was shortened for all groups, the chosen one is read again by itself, provided that its own points
+  // are enough to replay it.
+  const gainsByIsolating = live.seen?.read.isShortened === true && live.seen.sight.canIsolate;
+  const readsAlone = isLive && chosen !== null && gainsByIsolating;
   const alone = useRuleView(readsAlone ? question : null, { lengthMs, only: chosen?.tags ?? {} }).seen?.sight;
   const hasChosenAlone = readsAlone && alone?.groups.some(({ key }) => key === chosen.key) === true;
 
-  if (!isLive) return { replay: sampled, sample: sampled.data, alone: undefined };
-  return { replay: live, sample: null, alone: hasChosenAlone ? alone : undefined };
+  if (!isLive) return { replay: sampled, sample: sampled.data, chosenAlone: undefined };
+  return { replay: live, sample: null, chosenAlone: hasChosenAlone ? alone : undefined };
 }
 
 /** The groups that get a curve whatever their rank: the chosen one, those with the worst open alerts, and the last to fire. */
@@ -125,7 +132,7 @@ function groupsToDraw(chosen: GroupChoice | null, record: RuleRecord | null): Al
   return (chosen ? [chosen, ...alerts] : alerts).map(({ id, tags }) => ({ id, tags }));
 }
 
-/** A script that names its databases is saved without any. */
+/** A draft whose script names its databases has none in `dbrps`, so they are compared only if it has some. */
 function isSameVersion(saved: ScriptVersion, draft: ScriptVersion): boolean {
   const hasSamePlaces = draft.dbrps.length === 0 || JSON.stringify(saved.dbrps) === JSON.stringify(draft.dbrps);
   return saved.script === draft.script && hasSamePlaces && JSON.stringify(saved.vars) === JSON.stringify(draft.vars);

@@ -26,7 +26,7 @@ interface ViewChartProps {
 
 export function ViewChart({ pane, view: ofAllGroups, rows, chosen, height, editorOf }: ViewChartProps): ReactElement {
   // If the range was shortened for all groups, the chosen group has a longer replay of its own.
-  const view = pane.alone ?? ofAllGroups;
+  const view = pane.chosenAlone ?? ofAllGroups;
   const isLive = pane.choice.kind === 'recent';
 
   const recorded = useRecordedSpells(pane, chosen, view.fromMs);

@@ -36,36 +36,40 @@ interface Situation {
 export function viewHeadline(situation: Situation): Headline {
   const { view, claims, record, isLive, edit } = situation;
   const firing = claims.filter(({ level }) => level !== undefined);
-  const isFiring = record !== null && firing.length > 0;
-  const failure = describeFailure(situation, isFiring);
+  const firesOnMembers = record !== null && firing.length > 0;
+  const failure = describeFailure(situation, firesOnMembers);
 
   if (edit !== undefined) return failure ?? effectHeadline(view, claims, isLive, edit.isRedirected);
   if (failure === null) return levelsHeadline(situation, firing);
-  if (!isFiring) return failure;
+  if (!firesOnMembers) return failure;
   return { title: firingWords(firing, situation), text: `${failure.title} ${failure.text}` };
 }
 
-/** Why the replay has no values, if so. If the members have had points, it must not deny them. */
-function describeFailure({ view, source, isLive, isUnseen, edit }: Situation, isFiring: boolean): Headline | null {
+/** Why the replay has no values. Null if it has some. It never says that no points came if the members have had some. */
+function describeFailure(
+  { view, source, isLive, isUnseen, edit }: Situation,
+  firesOnMembers: boolean,
+): Headline | null {
   const failure = failureHeadline(view, source, isLive);
   if (failure === null || view.hasPoints) return failure;
 
   const what = `${listed([...new Set(view.measurements)])} points`.trim();
   if (isUnseen === true) return { title: `The lab has kept no copy of the ${what}.`, text: '' };
 
+  // An alert on the members shows that points have come, unless the draft looks for them in another place.
   const isDraftMisplaced = edit !== undefined && view.stop?.isMisplaced === true;
-  return isFiring && !isDraftMisplaced
+  return firesOnMembers && !isDraftMisplaced
     ? { title: `The replay lacks the ${what} ${periodWords(view, isLive)}.`, text: '' }
     : failure;
 }
 
 /** The headline of a replay that has values. */
 function levelsHeadline(situation: Situation, firing: readonly Claim[]): Headline {
-  const groups = sortGroups(situation.claims);
+  const groups = classifyGroups(situation.claims);
   return firing.length > 0 ? firingHeadline(situation, firing, groups) : calmHeadline(situation, groups);
 }
 
-interface SortedGroups {
+interface GroupClasses {
   /** Those whose level on the members is not that of the replay. */
   readonly differing: readonly Claim[];
   /** Those that are OK in both. */
@@ -75,7 +79,7 @@ interface SortedGroups {
   readonly others: readonly ViewGroup[];
 }
 
-function sortGroups(claims: readonly Claim[]): SortedGroups {
+function classifyGroups(claims: readonly Claim[]): GroupClasses {
   const differing = claims.filter(({ verdict }) => verdict === 'differs');
   const calmClaims = claims.filter(({ level, verdict }) => level === undefined && verdict !== 'differs');
   const calm = calmClaims.flatMap(({ group }) => group ?? []);
@@ -84,7 +88,7 @@ function sortGroups(claims: readonly Claim[]): SortedGroups {
 }
 
 /** As in `web-1 is above the threshold of 90. web-2 is next, at 71.` */
-function firingHeadline(situation: Situation, firing: readonly Claim[], groups: SortedGroups): Headline {
+function firingHeadline(situation: Situation, firing: readonly Claim[], groups: GroupClasses): Headline {
   const { nearest, differing } = groups;
   const namesNearest = nearest !== undefined && hasChartedNumber(nearest);
   const next = namesNearest ? ` ${nearest.name} is next, at ${valueWords(nearest.value)}.` : '';
@@ -103,9 +107,9 @@ function hasChartedNumber(group: ViewGroup): boolean {
 }
 
 /** As in `web-2 is nearest to the threshold of 90, at 71.` */
-function calmHeadline({ view, record, isLive }: Situation, groups: SortedGroups): Headline {
+function calmHeadline({ view, record, isLive }: Situation, groups: GroupClasses): Headline {
   const { differing, calm, nearest } = groups;
-  const lastFiring = record === null ? replayedEarlier(view, isLive) : recordedEarlier(view, record);
+  const lastFiring = record === null ? lastReplayedWords(view, isLive) : lastRecordedWords(view, record);
   if (differing.length > 0)
     return { title: 'Nothing is firing on the members.', text: `${differenceWords(differing)} ${lastFiring}` };
 
@@ -179,8 +183,8 @@ function nearestWords(group: ViewGroup, view: RuleView): string {
     return standing.isMet ? `${name} meets ${caption}, but has no alert.` : `No group meets ${caption}.`;
 
   const threshold = thresholdText(standing.value, field);
-  const side = `${sideOf(standing.isAbove)} ${threshold}`;
-  const beyond = isPlainDeadman(group) ? 'silent' : side;
+  const beyond = isPlainDeadman(group) ? 'silent' : `${sideOf(standing.isAbove)} ${threshold}`;
+
   switch (standing.kind) {
     case 'beyond':
       if (standing.heldBy !== null) return `${name} is ${beyond}, but ${standing.heldBy} holds it back.`;
@@ -196,10 +200,10 @@ function nearestWords(group: ViewGroup, view: RuleView): string {
 }
 
 /** Sums up the remaining groups, as in `The other 4 hosts are at 60 or less.` */
-function restWords({ others, differing }: SortedGroups, view: RuleView): string {
+function restWords({ others, differing }: GroupClasses, view: RuleView): string {
   const { groupTags, groups, groupCount, thresholds } = view;
 
-  // "The other hosts" would include one that is OK only on the members.
+  // The sentence would be wrong about a group that is OK on the members, but fires in the replay.
   if (differing.some(({ level }) => level === undefined)) return '';
 
   const values = others.flatMap(({ value, field }) => (typeof value === 'number' && field === null ? value : []));
@@ -217,13 +221,13 @@ function restWords({ others, differing }: SortedGroups, view: RuleView): string 
 }
 
 /** When the members last raised an alert in the range. Empty if they have not. */
-function recordedEarlier(view: RuleView, record: RuleRecord): string {
+function lastRecordedWords(view: RuleView, record: RuleRecord): string {
   const last = lastRecordedFiring(view, record);
   return last === undefined ? '' : `It last fired for ${last.group.name} at ${hourMinute(last.atMs)}.`;
 }
 
 /** When the replay last raised an alert. Empty if it has not. */
-function replayedEarlier(view: RuleView, isLive: boolean): string {
+function lastReplayedWords(view: RuleView, isLive: boolean): string {
   const last = view.events.find(({ level }) => level !== 'OK');
   if (last === undefined) return '';
 

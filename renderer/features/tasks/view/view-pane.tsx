@@ -36,6 +36,8 @@ interface ViewPaneProps {
 
 export function ViewPane({ pane, counters, script, editorOf, className }: ViewPaneProps): ReactElement {
   const { seen, trouble, choice, claims, subject } = pane;
+
+  // `view` is the result of the last replay, and `claims` says for each group how that compares with the members.
   const view = seen?.sight;
   const box = useRef<HTMLElement>(null);
   const height = useSize(box)?.height ?? 0;
@@ -54,18 +56,15 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
   const lastFired = useMemo(() => view && lastFiredGroup(view, pane.record)?.key, [view, pane.record]);
   const { rows, order } = orderRows(claims, { isEdited: pane.isEdited, lastFired });
   const chosen = selectedRow(rows, pane.chosen?.key, search);
-  const arrived = useArrivalNote(pane, counters);
-  const headline = paneHeadline(pane, { isLab, isUnseen: arrived?.isUnseen === true });
+  const arrivalNote = useArrivalNote(pane, counters);
+  const headline = paneHeadline(pane, { isLab, isUnseen: arrivalNote?.isUnseen === true });
 
   const unheardNote = useUnheardTopic(view);
   const cutNote = pane.sample?.isCut === true ? cutNotice : null;
-  const notes = [arrived?.text, cutNote, unheardNote, ...(view?.remarks ?? [])].filter(Boolean);
+  const notes = [arrivalNote?.text, cutNote, unheardNote, ...(view?.remarks ?? [])].filter(Boolean);
 
   // Set if a complete replay needs more points than are read without asking.
   const furtherRead = seen?.read.more;
-
-  // The lists give way first, and then the chart.
-  const chartHeight = Math.max(116, Math.min(340, height - (choice.kind === 'lines' ? 390 : 290)));
 
   return (
     <section
@@ -92,7 +91,7 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
         {view?.stop && trouble === null && <StopInputs stop={view.stop} />}
         {view !== undefined && view.groupCount > 0 && (
           <div className="-mr-5 -ml-1">
-            <ViewChart {...{ pane, view, rows, chosen, editorOf }} height={chartHeight} />
+            <ViewChart {...{ pane, view, rows, chosen, editorOf }} height={chartHeight(height, choice)} />
           </div>
         )}
         {furtherRead !== undefined && (
@@ -117,6 +116,15 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
   );
 }
 
+const noWrites: readonly PreviewWrite[] = [];
+const chartPx = { least: 116, most: 340 };
+
+/** The chart gets what the headline, the shortest lists and the field for pasted lines leave of the pane's height. */
+function chartHeight(panePx: number, { kind }: ViewPaneState['choice']): number {
+  const othersPx = kind === 'lines' ? 390 : 290;
+  return Math.max(chartPx.least, Math.min(chartPx.most, panePx - othersPx));
+}
+
 /** Another screen may have asked for one group. That becomes the first search, and is then forgotten. */
 function useGroupSearch() {
   useEffect(() => wantedGroup.setState({ text: '' }), []);
@@ -131,7 +139,10 @@ function RecordButton({ onClick }: { readonly onClick: () => void }): ReactEleme
   ) : null;
 }
 
-/** If the live replay has no points, says what the members have received all the same. Null if there is nothing. */
+/**
+ * If the live replay has no points, says what the members have received all the same. `isUnseen` is true if the task has
+ * got points that the lab has no copy of. Null if there is nothing to say.
+ */
 function useArrivalNote(
   { seen, choice, subject: { draft, row } }: ViewPaneState,
   { live, member }: MemberCounters,
@@ -150,8 +161,6 @@ function useArrivalNote(
   const text = `${member ?? 'The cluster'} has received ${counted(received, 'point')} for it since the task started.`;
   return { text, isUnseen: false };
 }
-
-const noWrites: readonly PreviewWrite[] = [];
 
 /** Says if the replayed events would go to a topic without handlers. */
 function useUnheardTopic(view: RuleView | undefined): string | null {

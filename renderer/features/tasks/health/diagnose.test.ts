@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { aTask } from '../../../testing/fake-tasks.ts';
-import { diagnose } from './diagnosis.ts';
+import { diagnose } from './diagnose.ts';
 
 const hour = 3_600_000;
 
