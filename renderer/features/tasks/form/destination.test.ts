@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { persistDrafts } from '../../../shared/app/persist-drafts.ts';
 import { changeTaskForm, newTaskDrafts } from '../../../shared/rules/new-task.ts';
 import { moveClusterDrafts } from '../../../shared/app/drafts.ts';
-import { completed, withCredentialsKept, withoutForeignCredentials } from './destination.ts';
+import { completed, withCredentialsKept, withoutForeignCredentials, withoutReplacedEndpoint } from './destination.ts';
 
 const headers = { Authorization: 'Bearer k3Jd8s', 'X-Team': 'night' };
 const saved = {
@@ -29,6 +29,21 @@ test('credentials that the user has kept for one host go to no other', () => {
   expect(sentHeaders(kept)).toEqual(headers);
   expect(sentHeaders({ ...kept, ...typed('https://third.test/a') })).toEqual({ 'X-Team': 'night' });
 });
+
+test.each([[{ endpoint: 'billing', headers }], [{ endpoint: 'billing', url: 'https://new.test/unused', headers }]])(
+  'a typed address takes the place of the endpoint in %j, which is kept otherwise',
+  (options) => {
+    const withEndpoint = { ...saved, options };
+    const toSave = (chosen) =>
+      withoutReplacedEndpoint(withoutForeignCredentials({ kind: 'post', options: chosen }, withEndpoint), withEndpoint);
+
+    expect(toSave(options).options).toEqual(options);
+    expect(toSave({ ...options, url: 'https://new.test/a' }).options).toEqual({
+      url: 'https://new.test/a',
+      headers: { 'X-Team': 'night' },
+    });
+  },
+);
 
 test('a stored draft has no address and no header, gets the saved ones back, and goes with its connection', async () => {
   const earlier = { rule: {}, destination: typed('https://old.test/earlier-key') };

@@ -105,11 +105,22 @@ export function completed(entered: Destination, saved: HandlerSpec | undefined):
 const originOf = (url: unknown): string | null =>
   typeof url === 'string' && URL.canParse(url) ? new URL(url).origin : null;
 
+/** Whether the user has typed an address for a handler that posts to a named endpoint. */
+function replacesEndpoint({ options }: Destination, saved: HandlerSpec | undefined): boolean {
+  return Boolean(options['endpoint']) && options['url'] !== undefined && options['url'] !== saved?.options?.['url'];
+}
+
+/** A member prefers an endpoint to an address, so a typed address counts only without it. */
+export function withoutReplacedEndpoint(destination: Destination, saved: HandlerSpec | undefined): Destination {
+  const { endpoint: _endpoint, ...options } = destination.options;
+  return replacesEndpoint(destination, saved) ? { ...destination, options } : destination;
+}
+
 /** The names of the saved handler's headers that hold credentials, if the user has typed another host. */
-export function foreignCredentials({ options }: Destination, saved: HandlerSpec | undefined): readonly string[] {
-  const headers = options['headers'];
-  if (!isObject(headers) || originOf(options['url']) === originOf(saved?.options?.['url'])) return [];
-  return Object.keys(headers).filter(isSecretName);
+export function foreignCredentials(destination: Destination, saved: HandlerSpec | undefined): readonly string[] {
+  const { headers, url } = destination.options;
+  const isOtherHost = replacesEndpoint(destination, saved) || originOf(url) !== originOf(saved?.options?.['url']);
+  return isOtherHost && isObject(headers) ? Object.keys(headers).filter(isSecretName) : [];
 }
 
 /** Credentials stay with their host, unless the user keeps them for this one. */

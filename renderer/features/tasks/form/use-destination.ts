@@ -8,7 +8,14 @@ import { serviceFormName, type Destination } from '../../../shared/rules/new-tas
 import { useServiceInput, type ServiceInput } from '../../../shared/services/use-service-input.tsx';
 import type { TaskDraft } from '../page/use-task-draft.ts';
 import { findInputProblem } from './destination-problems.ts';
-import { completed, destinationOf, handlerFor, isLocal, withoutForeignCredentials } from './destination.ts';
+import {
+  completed,
+  destinationOf,
+  handlerFor,
+  isLocal,
+  withoutForeignCredentials,
+  withoutReplacedEndpoint,
+} from './destination.ts';
 import { useSavedHandlers, type SavedHandlers } from './use-saved-handlers.ts';
 
 export interface RuleDestination {
@@ -56,7 +63,8 @@ export function useDestination(draft: TaskDraft): RuleDestination {
     entered === null ? presetDestination(onMembers, { mayUseInbox, inboxPort }) : completed(entered, saved);
 
   const place = { task: draft.content.id, topic, inboxPort };
-  const chosenHandler = handlerFor(withoutForeignCredentials(chosen, saved), place, saved);
+  const toSave = withoutReplacedEndpoint(withoutForeignCredentials(chosen, saved), saved);
+  const chosenHandler = handlerFor(toSave, place, saved);
   const service = useServiceInput(chosenHandler, serviceFormName(draft.key), { canReplace: true });
 
   // Teams has no workspaces, so a further address goes into the handler. The draft is stored on disk, so it has only an
