@@ -470,3 +470,17 @@ test('masks the key in a saved address, and moves the handler with the rule to a
     ['DELETE', '/alerts/topics/cpu-alerts/handlers/rule-idle', undefined],
   ]);
 });
+
+test('says that the topic has no handlers only if Save would leave it without one', async () => {
+  const lab = await newTask();
+  type('spinbutton', 'Critical at', '99');
+  click('Message and more');
+  type('combobox', 'Topic', 'brand-new');
+  await lab.pass(2_000);
+  expect(screen.getByLabelText('Send to').value).toBe('inbox');
+  expect(screen.queryByText(/has no handlers yet/)).toBeNull();
+
+  type('combobox', 'Send to', '');
+  await lab.pass(500);
+  expect(screen.queryByText(/The topic brand-new has no handlers yet/)).not.toBeNull();
+});

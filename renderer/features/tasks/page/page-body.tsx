@@ -85,6 +85,7 @@ export function PageBody({ draft, task, destination, counters, tab, onEditScript
           <ViewPane
             {...{ pane, counters }}
             script={nodes}
+            handledTopic={destination.handler?.topic}
             editorOf={(threshold) => thresholdEditor(draft, threshold)}
             className="border-line-1 @max-[760px]:h-[520px] @max-[760px]:shrink-0 @max-[760px]:border-t @min-[760px]:flex-[3] @min-[760px]:border-l"
           />

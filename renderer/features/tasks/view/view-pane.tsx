@@ -31,10 +31,12 @@ interface ViewPaneProps {
   readonly counters: MemberCounters;
   readonly script: ScriptNodes;
   readonly editorOf?: ThresholdEditor | undefined;
+  /** The topic in which *Save* leaves a handler for this rule. */
+  readonly handledTopic?: string | undefined;
   readonly className?: string;
 }
 
-export function ViewPane({ pane, counters, script, editorOf, className }: ViewPaneProps): ReactElement {
+export function ViewPane({ pane, counters, script, editorOf, handledTopic, className }: ViewPaneProps): ReactElement {
   const { seen, trouble, choice, claims, subject } = pane;
 
   // `view` is the result of the last replay, and `claims` says for each group how that compares with the members.
@@ -59,7 +61,7 @@ export function ViewPane({ pane, counters, script, editorOf, className }: ViewPa
   const arrivalNote = useArrivalNote(pane, counters);
   const headline = paneHeadline(pane, { isLab, isUnseen: arrivalNote?.isUnseen === true });
 
-  const unheardNote = useUnheardTopic(view);
+  const unheardNote = useUnheardTopic(view, handledTopic);
   const cutNote = pane.sample?.isCut === true ? cutNotice : null;
   const notes = [arrivalNote?.text, cutNote, unheardNote, ...(view?.remarks ?? [])].filter(Boolean);
 
@@ -163,7 +165,7 @@ function useArrivalNote(
 }
 
 /** Says if the replayed events would go to a topic without handlers. */
-function useUnheardTopic(view: RuleView | undefined): string | null {
+function useUnheardTopic(view: RuleView | undefined, handledTopic: string | undefined): string | null {
   const topics = useHost((host) => host.topics);
   // An original doesn't report its topics.
   const areTopicsUnknown = useHasOriginalApi();
@@ -172,6 +174,7 @@ function useUnheardTopic(view: RuleView | undefined): string | null {
   const hasScriptHandlers = view.topics.some((topic) => taskOfTopic(topic) !== undefined);
   if (hasScriptHandlers) return null;
 
-  const unheard = view.topics.find((name) => !topics.some(({ topic, handlers }) => topic === name && handlers > 0));
+  const heard = [handledTopic, ...topics.filter(({ handlers }) => handlers > 0).map(({ topic }) => topic)];
+  const unheard = view.topics.find((name) => !heard.includes(name));
   return unheard === undefined ? null : `The topic ${unheard} has no handlers yet.`;
 }
