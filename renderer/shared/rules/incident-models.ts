@@ -34,7 +34,10 @@ export function proposeModels(
   // The real values may fire the rule already. A copy then needs other normal values.
   const copies = models.filter((model) => !arrived.includes(model));
   const calmed = copies.flatMap((copy) => withGuessedValues(task, copy));
-  return ok([...models, ...calmed.slice(0, mostSeries)]);
+
+  // Points that were typed by hand may be too far apart to fill a window.
+  const quickened = copies.filter(({ everySeconds }) => everySeconds > 1).map((copy) => ({ ...copy, everySeconds: 1 }));
+  return ok([...models, ...calmed.slice(0, mostSeries), ...quickened]);
 }
 
 /** Before the first real point, only the script says what its points look like. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { seriesToLines } from '../../../member/base/series/series-points.ts';
 import { realSeries } from './series-steps.ts';
 import { scriptOf } from './rule-script.ts';
-import { freshRule, withAmount, withField } from './rule.ts';
+import { freshRule, withAmount, withField, withKind } from './rule.ts';
 import { incidentFor } from './task-incident.ts';
 
 const place = { db: 'shop', rp: 'autogen' };
@@ -97,4 +97,13 @@ test.for([
 
   expect(incident.value.end.text).toBe(whole(calm));
   expect(incident.value.raise).not.toContain(`depth: ${calm}i`);
+});
+
+test("makes a rule on a change fire, although the real points are too far apart for the rule's window", () => {
+  const sparse = realSeries([{ ...place, lines: 'sb,q=a depth=120 0\nsb,q=a depth=120 23000000000\n' }]);
+  const base = { ...withField(freshRule, 'depth'), db: 'shop', measurement: 'sb', each: ['q'] };
+  const rule = { ...withKind(base, 'relative'), ago: '30s', every: '5s', over: '10s' };
+
+  const incident = incidentFor(taskOf(scriptOf(rule)), { tasks: [], series: sparse, isFollowing: false });
+  expect(incident.value.raise).toContain('every 1s\nsb,q=made-up');
 });
