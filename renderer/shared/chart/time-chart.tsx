@@ -198,7 +198,7 @@ function Plot({
     19,
     floor - 2,
   );
-  const isCovered = (tick: number): boolean => labelHeights.some((labelY) => Math.abs(labelY - y(tick)) < 15);
+  const isCovered = (tick: number): boolean => labelHeights.some((labelY) => Math.abs(labelY - y(tick)) < 18);
 
   return (
     <>
