@@ -20,6 +20,18 @@ export function shownBefore(history: Pick<History, 'state'>): string | null {
   return (history.state as Partial<Place> | null)?.cluster ?? null;
 }
 
+/** Whether a move from one place to another adds a history entry, replaces the current one, or is no move at all. */
+function historyChange(before: Place, now: Place): 'push' | 'replace' | 'none' {
+  const isSameScreen =
+    now.screen === before.screen && now.cluster === before.cluster && now.isListShown === before.isListShown;
+  if (isSameScreen && now.isPresenting === before.isPresenting) return 'none';
+
+  // Leaving a presentation adds no entry. Nor does the first cluster, which the app opens by itself.
+  const hasLeftPresenter = isSameScreen && before.isPresenting;
+  const isFirstCluster = before.cluster === '';
+  return hasLeftPresenter || isFirstCluster ? 'replace' : 'push';
+}
+
 /** Keeps the browser history in sync with the current screen. Returns a function that stops the syncing. */
 export function followBrowserHistory(
   page: Pick<Window, 'history' | 'addEventListener' | 'removeEventListener'>,
@@ -30,17 +42,11 @@ export function followBrowserHistory(
   page.history.replaceState(placeOf(session.getState()), '');
 
   const stop = session.subscribe((now, before) => {
-    const isSameScreen =
-      now.screen === before.screen && now.cluster === before.cluster && now.isListShown === before.isListShown;
-    const hasMoved = !isSameScreen || now.isPresenting !== before.isPresenting;
-    if (isReturning || !hasMoved) return;
+    if (isReturning) return;
 
-    // Leaving a presentation adds no history entry. Nor does the first cluster, which the app opens by itself.
-    const hasLeftPresenter = isSameScreen && !now.isPresenting;
-    const isFirstCluster = before.cluster === '';
-
-    if (hasLeftPresenter || isFirstCluster) page.history.replaceState(placeOf(now), '');
-    else page.history.pushState(placeOf(now), '');
+    const change = historyChange(before, now);
+    if (change === 'push') page.history.pushState(placeOf(now), '');
+    if (change === 'replace') page.history.replaceState(placeOf(now), '');
   });
 
   const onReturn = (event: PopStateEvent): void => {

@@ -20,12 +20,10 @@ import { EditReview } from './edit-review.tsx';
 export function ConfirmDialog(): ReactElement | null {
   const asked = useStore(askedChanges);
   const [typed, setTyped] = useState('');
-  const host = useLab().feed.store;
-  const shownCluster = useStore(host, (state) => state.host?.connection?.settings.name);
-  const memberCount = useStore(host, (state) => state.host?.members.length);
+  const ruleSave = useRuleSave(asked);
   if (asked === null) return null;
 
-  // `mates` get no request, but may be in a cluster with a member that does.
+  // Some members get no request, but may be changed too, because they may be in a cluster with one that does.
   const { cluster, isProduction, changes, mates: alsoChanged } = asked;
   const canConfirm = !isProduction || typed === cluster;
 
@@ -36,25 +34,17 @@ export function ConfirmDialog(): ReactElement | null {
   const cancel = (): void => answer({ isConfirmed: false });
 
   const members = [...new Set(changes.map(({ member }) => member))];
-
-  // A change that `saves` a rule gets a review. That reads from the tab that is shown, so other clusters get none.
-  const ruleSaves = shownCluster === cluster ? changes.filter(({ saves }) => saves !== undefined) : [];
-  const edit = ruleSaves[0]?.saves;
-  const savingMembers = [...new Set(ruleSaves.map(({ member }) => member))];
-  const isSavedEverywhere = savingMembers.length > 1 && savingMembers.length === memberCount;
-  const where = isSavedEverywhere ? `on all ${memberCount} members` : `on ${listed(savingMembers)}`;
-
   const commands = <Commands lines={changes.map(({ command }) => command)} />;
 
   return (
     <Dialog
-      label={dialogTitle(cluster, isProduction, edit)}
+      label={dialogTitle(cluster, isProduction, ruleSave?.edit)}
       badge={isProduction && <Chip tone="line">production</Chip>}
       role="alertdialog"
       isOpen
       onClose={cancel}
       width={660}
-      className={classes(edit !== undefined && 'top-[4%]! max-h-[92%]!')}
+      className={classes(ruleSave !== null && 'top-[4%]! max-h-[92%]!')}
       lead={isProduction && <NameField cluster={cluster} value={typed} onChange={setTyped} />}
       confirm={{
         children: alsoChanged.length > 0 ? 'Send the change' : `Change ${counted(members.length, 'member')}`,
@@ -68,13 +58,13 @@ export function ConfirmDialog(): ReactElement | null {
         tabIndex={0}
         className="flex min-h-0 flex-col gap-3 overflow-y-auto px-[22px] pt-2 pb-3.5"
       >
-        {edit === undefined ? (
+        {ruleSave === null ? (
           <p className="-mt-2 text-ink-2">
             This {alsoChanged.length > 0 ? 'is sent to' : 'changes'} <b className="text-ink-1">{listed(members)}</b> in{' '}
             {cluster}.
           </p>
         ) : (
-          <EditReview edit={edit} members={savingMembers} where={where} onLeave={cancel} />
+          <EditReview {...ruleSave} onLeave={cancel} />
         )}
         {alsoChanged.length > 0 && (
           <p className="text-ink-2">
@@ -82,7 +72,7 @@ export function ConfirmDialog(): ReactElement | null {
             handlers, alerts and silences, and tasks and templates if <code>share-tasks</code> is on.
           </p>
         )}
-        {edit === undefined ? (
+        {ruleSave === null ? (
           <div className="grid grid-cols-1 gap-1.5">{commands}</div>
         ) : (
           <Fold summary="Show the commands">{commands}</Fold>
@@ -90,6 +80,31 @@ export function ConfirmDialog(): ReactElement | null {
       </div>
     </Dialog>
   );
+}
+
+interface RuleSave {
+  readonly edit: SavedEdit;
+  readonly members: readonly string[];
+  /** Such as `on all 3 members`. */
+  readonly where: string;
+}
+
+/** The save of a rule among the changes, which gets a review. Null if there is none. */
+function useRuleSave(asked: ReturnType<typeof askedChanges.getState>): RuleSave | null {
+  const { store } = useLab().feed;
+  const shownCluster = useStore(store, ({ host }) => host?.connection?.settings.name);
+  const memberCount = useStore(store, ({ host }) => host?.members.length);
+
+  // The review reads from the tab that is shown, so a change to another cluster can't have one.
+  if (asked === null || asked.cluster !== shownCluster) return null;
+
+  const savingChanges = asked.changes.filter(({ saves }) => saves !== undefined);
+  const edit = savingChanges[0]?.saves;
+  if (edit === undefined) return null;
+
+  const members = [...new Set(savingChanges.map(({ member }) => member))];
+  const isEverywhere = members.length > 1 && members.length === memberCount;
+  return { edit, members, where: isEverywhere ? `on all ${memberCount} members` : `on ${listed(members)}` };
 }
 
 function dialogTitle(cluster: string, isProduction: boolean, edit: SavedEdit | undefined): string {

@@ -42,6 +42,7 @@ export function useDesktopMenu(): void {
 
     let shownJson = '';
 
+    // Replacing the menu closes it if it is open, so it is replaced only when its entries have changed.
     const refresh = (): void => {
       const themeId = `theme.${session.getState().theme}`;
 
@@ -65,6 +66,7 @@ export function useDesktopMenu(): void {
 }
 
 function menuEntries(sources: PaletteSources): readonly MenuEntry[] {
+  // The palette leaves out only its faults when they are not asked for, so the other groups are filtered here.
   const entries = paletteEntries(sources, menuGroups);
   const steadyEntries = entries.filter((entry) => menuGroups.includes(entry.group) && !isAboutSampleHost(entry));
 

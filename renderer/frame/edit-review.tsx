@@ -17,6 +17,8 @@ import { LoadedNote } from '../shared/tasks/loaded-note.tsx';
 import { changesReceivers } from '../shared/tasks/task-facts.ts';
 import { capital, inWords, listed } from '../state/selectors/words.ts';
 
+const backtestHours = 7 * 24;
+
 interface EditReviewProps {
   readonly edit: SavedEdit;
   /** The members that get the request. */
@@ -31,33 +33,35 @@ export function EditReview({ edit, members, where, onLeave }: EditReviewProps): 
   const kind = content.isTemplate === true ? 'template' : 'task';
 
   // Set if the members load this rule from a file.
-  const loaded = useLoaded(kind, content.id, members);
+  const loadedFrom = useLoaded(kind, content.id, members);
 
   // One entry for each version that the members have now, once they are read. `before` is undefined for a new rule.
   const versions = useEditVersions(content, members);
-  const [first] = versions;
+  const isRead = versions.length > 0;
+  const savedDefinition = versions[0]?.before;
 
   const handlerDiff = handlerChanges(edit);
-  const changedLines = countChangedLines([...definitionChanges(first?.before, content), ...handlerDiff]);
+  const changedLines = countChangedLines([...definitionChanges(savedDefinition, content), ...handlerDiff]);
 
+  // The effect and the backtest compare the draft with the first of the saved versions.
   const draft = versionOf(content);
-  const saved = first?.before === undefined ? null : versionOf({ ...first.before, id: content.id });
+  const saved = savedDefinition === undefined ? null : versionOf({ ...savedDefinition, id: content.id });
 
   const backtest = (): void => {
     onLeave();
 
     const comparedVersions = saved === null ? null : { draft, deployed: saved };
-    openBacktest({ subject: content.id, hours: 7 * 24, unsaved: draft, given: comparedVersions });
+    openBacktest({ subject: content.id, hours: backtestHours, unsaved: draft, given: comparedVersions });
   };
 
   // A template runs on no data, and a task can be compared only once its saved version has been read.
-  const canShowEffect = kind === 'task' && first !== undefined;
+  const canShowEffect = kind === 'task' && isRead;
   const evidence = <EditEvidence member={members[0] ?? ''} content={content} />;
 
   const summary = (): string => {
-    if (first === undefined) return `It is saved ${where}. Their versions have not been read yet.`;
+    if (!isRead) return `It is saved ${where}. Their versions have not been read yet.`;
     if (versions.length > 1) return `The members have different versions. This one replaces them ${where}.`;
-    if (first.before === undefined) return `It is new ${where}.`;
+    if (savedDefinition === undefined) return `It is new ${where}.`;
 
     if (changedLines === 0) return `No line changes. It is saved again ${where}.`;
     return `${capital(inWords(changedLines))} ${changedLines === 1 ? 'line changes' : 'lines change'}, ${where}.`;
@@ -66,7 +70,7 @@ export function EditReview({ edit, members, where, onLeave }: EditReviewProps): 
   return (
     <>
       <p className="-mt-2 text-ink-2">{summary()}</p>
-      {loaded !== undefined && <LoadedNote kind={kind} file={loaded.file} onLeave={onLeave} />}
+      {loadedFrom !== undefined && <LoadedNote kind={kind} file={loadedFrom.file} onLeave={onLeave} />}
       {versions.map(({ members: holders, before }) => (
         <EditDiff
           key={holders.join()}
@@ -75,9 +79,7 @@ export function EditReview({ edit, members, where, onLeave }: EditReviewProps): 
         />
       ))}
       <EditDiff changes={handlerDiff} />
-      {!canShowEffect ? (
-        evidence
-      ) : (
+      {canShowEffect ? (
         <EditEffect
           draft={draft}
           saved={saved}
@@ -86,6 +88,8 @@ export function EditReview({ edit, members, where, onLeave }: EditReviewProps): 
         >
           {evidence}
         </EditEffect>
+      ) : (
+        evidence
       )}
     </>
   );

@@ -51,7 +51,7 @@ export function LabFrame(): ReactElement {
       <div className="flex min-h-0 flex-1 flex-col">
         {screenId !== 'topology' && <LostBanner />}
         <div className={isHidden ? 'hidden' : 'flex min-h-0 flex-1 flex-col'}>
-          {screen !== undefined && <ScreenBody screen={screen} hasPast={screensWithPast.includes(screenId)} />}
+          {screen !== undefined && <ScreenBody screen={screen} canShowPast={screensWithPast.includes(screenId)} />}
         </div>
         <Dock />
       </div>
@@ -64,24 +64,31 @@ export function LabFrame(): ReactElement {
 function useScreen(id: Screen): ScreenPlace | undefined {
   const isPast = useIsPast();
   const isLab = useIsLab();
-
   const areOriginals = useHasOriginalApi();
 
-  // What only a lab has needs live data, so a screen that shows the past leaves it out.
+  // The screens and views that only a lab has need live data. In the past, a lab therefore gets those of a connection.
   const showsPast = isPast && screensWithPast.includes(id);
-  const places = screensFor(isLab && !showsPast);
+  const hasLabScreens = isLab && !showsPast;
+  const places = screensFor(hasLabScreens);
   const place = places.find((candidate) => candidate.id === id) ?? places[0];
 
   return useMemo(() => place && withUsableViews(place, { isPast, areOriginals }), [place, isPast, areOriginals]);
 }
 
-function ScreenBody({ screen, hasPast }: { readonly screen: ScreenPlace; readonly hasPast: boolean }): ReactElement {
+function ScreenBody({
+  screen,
+  canShowPast,
+}: {
+  readonly screen: ScreenPlace;
+  readonly canShowPast: boolean;
+}): ReactElement {
   const views = useSession((state) => state.views);
-  const wasRunning = useHost((host) => host.lab.status === 'running');
   const isPast = useIsPast();
 
-  const canShowPast = hasPast && wasRunning;
-  if (isPast && !canShowPast) return <NothingShown name={screen.name} wasRunning={wasRunning} />;
+  // During playback, `useHost` gives the state at the moment that is shown.
+  const wasRunning = useHost((host) => host.lab.status === 'running');
+  const hasPastToShow = canShowPast && wasRunning;
+  if (isPast && !hasPastToShow) return <NothingShown name={screen.name} wasRunning={wasRunning} />;
 
   return (
     <ViewsContext value={viewTabsOf(screen)}>
@@ -100,7 +107,10 @@ function Opening({ name }: { readonly name: string }): ReactElement {
   );
 }
 
-/** The screen's own header may replace this one before the button is released, and then no click would follow. */
+/**
+ * Clicks a tab of the placeholder's header as soon as it is pressed. The screen's own header may replace that header
+ * before the mouse button is released, and then no click would follow.
+ */
 function chooseTabAtOnce({ target, button }: PointerEvent): void {
   if (button === 0 && target instanceof Element) target.closest<HTMLElement>('[role=tab]')?.click();
 }

@@ -5,7 +5,8 @@ import { FakeHost } from '../testing/fake-host.ts';
 import { FakeLinks } from '../testing/fake-links.ts';
 import { ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import { wallNow } from '../ui/clock.ts';
-import { persistSettings, readSaved, restoreSaved } from './saved-settings.ts';
+import { readSaved } from './read-settings.ts';
+import { persistSettings, restoreSaved } from './saved-settings.ts';
 import { freshSession, session } from '../shared/app/session.ts';
 
 /** Opens the app on the lab `first`. The other labs are not running. */

@@ -47,6 +47,7 @@ function windowAction(event: KeyboardEvent, tabs: ClusterTabs): KeyAction | null
   const key = event.key.toLowerCase();
   const step = event.shiftKey ? -1 : 1;
 
+  // Both Ctrl K and Ctrl Shift P open the palette.
   const paletteKey = event.shiftKey ? 'p' : 'k';
   if (hasMod(event) && !event.altKey && key === paletteKey) return () => session.setState({ isPaletteOpen: true });
   if (key === '?' && !hasMod(event) && !isTyping(event.target)) return () => session.setState({ isKeyTableOpen: true });
@@ -82,6 +83,7 @@ function clusterAction(event: KeyboardEvent, lab: LabHandle): KeyAction | null {
     return member === undefined ? null : () => openTerminal(member.name);
   }
 
+  // A terminal needs all other keys itself.
   if (isInTerminal(event.target)) return null;
 
   const canReturnToLive = replay.isPast && !replay.isFilm && !isTyping(event.target);
@@ -106,13 +108,17 @@ function modAction({ key, target }: KeyboardEvent, actions: Actions, isLab: bool
       return toggleInspector;
     case 'f':
       // An editor has a search of its own.
-      return target instanceof Element && target.closest('.cm-editor') ? null : focusFilter();
+      return target instanceof Element && target.closest('.cm-editor') ? null : filterAction();
     default:
-      return screenAction(mainScreens(isLab)[Number(key) - 1]);
+      return screenAction(key, isLab);
   }
 }
 
-function screenAction(place: ScreenPlace | undefined): KeyAction | null {
+/** A digit opens the screen with that number. If that screen is shown already, it opens the screen's next view. */
+function screenAction(key: string, isLab: boolean): KeyAction | null {
+  if (!/^\d$/.test(key)) return null;
+
+  const place = mainScreens(isLab)[Number(key) - 1];
   if (place === undefined) return null;
 
   const isShown = place.id === session.getState().screen;
@@ -123,18 +129,18 @@ function hasOverlay(): boolean {
   return document.querySelector('[role="dialog"],[role="alertdialog"],[role="menu"]') !== null;
 }
 
-/** Pressing the shortcut for the current screen switches to that screen's next view. */
 function nextView(place: ScreenPlace): string | undefined {
   const ids = viewTabsOf(place).map(({ id }) => id);
   const shown = session.getState().views[place.id] ?? ids[0];
-  return ids[(ids.findIndex((id) => id === shown) + 1) % ids.length];
+  const shownIndex = ids.findIndex((id) => id === shown);
+  return ids[(shownIndex + 1) % ids.length];
 }
 
 /**
  * Returns an action that focuses the filter field of the current screen or pane. Returns null if there is no such
  * field, so that the browser's own search opens.
  */
-function focusFilter(): KeyAction | null {
+function filterAction(): KeyAction | null {
   const field = document.querySelector<HTMLInputElement>('main [data-filter]');
   return field === null ? null : () => field.focus();
 }

@@ -7,9 +7,9 @@ import type { World } from '../state/world.ts';
 import { allowRest } from '../ui/rest.ts';
 
 /** Changes whenever something happens that is worth watching. */
-function newsKey({ members, faults, alerts: [alert], scenario }: HostState): string {
+function newsKey({ members, faults, alerts: [newestAlert], scenario }: HostState): string {
   const states = members.map(({ process, views }) => [process, ...views.map(({ status }) => status)]);
-  return JSON.stringify([states, faults.length, alert?.key, alert?.outcome, scenario?.waitingFor]);
+  return JSON.stringify([states, faults.length, newestAlert?.key, newestAlert?.outcome, scenario?.waitingFor]);
 }
 
 /** Wakes the window whenever something happens in the cluster. It never rests during a presentation. */
@@ -20,14 +20,17 @@ export function useRest(): void {
   useEffect(() => {
     if (isPresenting) return undefined;
 
-    // `allowRest` begins the wait for rest, and returns the function that ends it.
-    let wake = allowRest();
+    // The window rests some time after `allowRest`. The function that it returns wakes the window, and keeps it awake.
+    let forbidRest = allowRest();
+
+    const restartWait = (): void => {
+      forbidRest();
+      forbidRest = allowRest();
+    };
 
     const wakeOnNews = ({ host }: World, { host: before }: World): void => {
-      if (host === null || before === null || newsKey(host) === newsKey(before)) return;
-      // Waking and allowing rest again restarts the wait.
-      wake();
-      wake = allowRest();
+      const hasNews = host !== null && before !== null && newsKey(host) !== newsKey(before);
+      if (hasNews) restartWait();
     };
 
     // `store` has what is shown, and `live` the lab's present state. Both are needed: at rest, `store` lags behind,
@@ -36,7 +39,7 @@ export function useRest(): void {
 
     return () => {
       for (const stop of stops) stop();
-      wake();
+      forbidRest();
     };
   }, [isPresenting, store, live]);
 }

@@ -13,6 +13,7 @@ import { sampleIncident, tasksOf } from './topic-trigger.ts';
 
 /** The host that the lessons and the manual use too. */
 const usualHost = 'web-03';
+const busyCpu = 'hot';
 
 export function RaiseButton({ isLarge = false }: { readonly isLarge?: boolean }): ReactElement | null {
   const sampleHosts = useHost((host) => host.data.hosts);
@@ -20,20 +21,20 @@ export function RaiseButton({ isLarge = false }: { readonly isLarge?: boolean })
   const isPast = useIsPast();
   const actions = useActions();
 
-  // An alert comes from an incident: on a sample host, or in a series that is made up for a task (`incidents`).
-  const incidents = useTaskIncidents();
-  const raise = useRaise(incidents);
+  // An alert comes from an incident, either on a sample host or in a series that is made up for a task.
+  const madeUp = useTaskIncidents();
+  const raise = useRaise(madeUp);
 
   // A lab that follows production gets its data from there.
-  const hasData = sampleHosts.length > 0 || incidents.isFollowing;
+  const hasData = sampleHosts.length > 0 || madeUp.isFollowing;
   if (!isLab || isPast || !hasData) return null;
 
   const hostsWithIncident = sampleHosts.filter(({ incident }) => incident !== null);
-  const openCount = hostsWithIncident.length + incidents.open.length;
+  const openCount = hostsWithIncident.length + madeUp.open.length;
 
   const endAll = async (): Promise<void> => {
     const endingHosts = hostsWithIncident.map(({ host }) => actions.incident(host, null));
-    const endingSeries = incidents.open.map(incidents.end);
+    const endingSeries = madeUp.open.map(madeUp.end);
     await Promise.all([...endingHosts, ...endingSeries]);
   };
 
@@ -58,7 +59,7 @@ function buttonLabel(openCount: number): string {
  * Returns the function that raises the alert. It takes the first way that works: an incident on a sample host, data
  * that is made up for the topic's tasks, or a test alert.
  */
-function useRaise(incidents: ReturnType<typeof useTaskIncidents>): () => Promise<void> {
+function useRaise(madeUp: ReturnType<typeof useTaskIncidents>): () => Promise<void> {
   const wanted = useSession((state) => state.topic);
   const topic = useHost((host) => shownTopic(host, wanted)?.topic);
   const isExercise = useHost((host) => host.exercise !== undefined);
@@ -69,18 +70,18 @@ function useRaise(incidents: ReturnType<typeof useTaskIncidents>): () => Promise
   return async () => {
     const [member] = members;
     // An exercise is about a busy host, even if no task would notice it.
-    if (topic === undefined || member === undefined || isExercise) return actions.incident(usualHost, 'hot');
+    if (topic === undefined || member === undefined || isExercise) return actions.incident(usualHost, busyCpu);
 
     const tasks = await readTasks(api, members);
     const topicTasks = tasksOf(topic, tasks);
 
-    // `hot` is a busy CPU. The incident is undefined if nothing on a sample host would make these tasks fire.
-    const incident = tasks.length === 0 ? 'hot' : sampleIncident(topicTasks);
+    // This is undefined if nothing on a sample host would make the topic's tasks fire.
+    const hostIncident = tasks.length === 0 ? busyCpu : sampleIncident(topicTasks);
 
-    // In a lab that follows production, a rule is meant for those hosts, even if it reads what the samples report too.
-    if (incident !== undefined && !incidents.isFollowing) return actions.incident(usualHost, incident);
+    // A lab that follows production uses no sample host, because its rules are meant for production's hosts.
+    if (hostIncident !== undefined && !madeUp.isFollowing) return actions.incident(usualHost, hostIncident);
 
-    const wasRaised = await incidents.raise(topicTasks, tasks);
+    const wasRaised = await madeUp.raise(topicTasks, tasks);
     if (!wasRaised) await actions.testAlert(topic, member);
   };
 }

@@ -3,9 +3,8 @@ import { lazy, Suspense, useMemo, useRef, type ComponentProps, type ReactElement
 import { stirTopic } from '../../../electron/contract/stir.ts';
 import { useReceivers } from '../../shared/api/use-receivers.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
-import { useAreOriginals, useCanBreak, useHost } from '../../shared/app/lab-context.tsx';
+import { useAreOriginals, useHost } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
-import { useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { useSharedInflux } from '../../shared/backtest/influx-choice.tsx';
 import { useHasExercisePane } from '../../shared/course/assignment.tsx';
 import { PlayerCard } from '../../shared/player/player-card.tsx';
@@ -20,19 +19,13 @@ import { ExercisePane } from './exercise-pane.tsx';
 import { Inspector } from './inspector/inspector.tsx';
 import { ClusterMap } from './map/cluster-map.tsx';
 import { ShownReceivers } from './shown-receivers.ts';
-import { TopicChoice, useIsOverview, useTopic } from './topic-choice.tsx';
+import { TopicChoice } from './topic-choice.tsx';
 import { TopologyActions } from './topology-actions.tsx';
+import { useInspectorLayout } from './use-inspector-layout.ts';
+import { useIsOverview, useTopic } from './use-topic.ts';
 
-// It needs the compiler, which a lab's first screen should not wait for.
+// The overview is loaded on demand, because it needs the TICKscript compiler, which would delay a lab's first screen.
 const ServerMap = lazy(() => import('./servers/server-map.tsx'));
-
-/** If the map is less than this many pixels high, the inspector is hidden to give the map the full width. */
-const lowBelow = 220;
-/** In a slim window, a card takes its room from the map's height. */
-const slimLowBelow = 300;
-
-/** One column of faults scrolls below this height. Two need this width, together with the map. */
-const twoColumns = { belowHeight: 509, fromWidth: 1_060 };
 
 export function TopologyScreen(): ReactElement {
   // Tells the host which InfluxDB the user has chosen for a connection to originals.
@@ -83,19 +76,21 @@ function WithReceivers({ children }: { readonly children: ReactNode }): ReactEle
 function ClusterScreen(): ReactElement {
   const area = useRef<HTMLDivElement>(null);
   const map = useRef<HTMLDivElement>(null);
-  const size = useSize(area);
+  const areaSize = useSize(area);
 
   // Measure the map separately. It is shorter than its container when the scenario card is shown as a strip below it.
   const mapSize = useSize(map);
+
+  // A narrow window opens the inspector only on request. A slim one also puts the cards below the map.
   const { isNarrow, isSlim } = useFrame();
-  const { isLow, isInspectorShown, isWide } = useInspectorLayout(size);
+  const { isAreaLow, isInspectorShown, hasTwoColumns } = useInspectorLayout(areaSize);
   const ShownMap = useIsOverview() ? ServerMap : FittedMap;
   const areOriginals = useAreOriginals();
 
   const cards = (
     <>
       <PlayerCard />
-      {!isLow && <ChaosCard />}
+      {!isAreaLow && <ChaosCard />}
     </>
   );
 
@@ -104,7 +99,7 @@ function ClusterScreen(): ReactElement {
       <ScreenHeader
         title="Topology"
         facts={!areOriginals && <TopicChoice />}
-        actions={<TopologyActions canOpenInspector={isNarrow || !isLow} />}
+        actions={<TopologyActions canOpenInspector={isNarrow || !isAreaLow} />}
       />
       <StoryLine />
       <div ref={area} className="relative flex min-h-31 flex-1 overflow-hidden">
@@ -118,32 +113,15 @@ function ClusterScreen(): ReactElement {
         <div
           className={classes(
             'flex shrink-0 flex-col border-l border-line-1 bg-raised empty:hidden',
-            isWide ? 'w-120' : 'w-(--kl-w-inspector)',
+            hasTwoColumns ? 'w-120' : 'w-(--kl-w-inspector)',
           )}
         >
           {!isSlim && cards}
-          {isInspectorShown && <Inspector isWide={isWide} />}
+          {isInspectorShown && <Inspector isWide={hasTwoColumns} />}
         </div>
       </div>
     </>
   );
-}
-
-/** Whether the inspector is shown beside a map of this area, and whether it is wide enough for two columns. */
-function useInspectorLayout(area: Size | null) {
-  const { isNarrow, isSlim } = useFrame();
-  const isInspectorOpen = useInspectorOpen();
-  const hasFaultSwitches = useCanBreak();
-
-  const leastHeight = isSlim ? slimLowBelow : lowBelow;
-  const isLow = area !== null && area.height < leastHeight;
-
-  // A low map needs its full width. In a narrow window, the inspector is open only if the user has opened it.
-  const hidesInspector = isLow && !hasFaultSwitches && !isNarrow;
-  const isInspectorShown = isInspectorOpen && !hidesInspector;
-
-  const suitsTwoColumns = area !== null && area.height < twoColumns.belowHeight && area.width >= twoColumns.fromWidth;
-  return { isLow, isInspectorShown, isWide: hasFaultSwitches && isInspectorShown && suitsTwoColumns };
 }
 
 function FittedMap({ size: { width, height } }: { readonly size: Size }): ReactElement {

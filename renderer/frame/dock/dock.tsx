@@ -16,21 +16,28 @@ import { useDockSize } from './use-dock-size.ts';
 export function Dock(): ReactElement {
   const box = useRef<HTMLElement>(null);
   const dockTabs = useDockTabs();
-  const chosenTab = useSession((state) => state.dockTab);
-  const pane = dockTabs.find(({ id }) => id === chosenTab) ?? dockTabs[0];
-  const shownTab = pane?.id ?? chosenTab;
+  const chosenId = useSession((state) => state.dockTab);
+  const shownTab = dockTabs.find(({ id }) => id === chosenId) ?? dockTabs[0];
+  const shownId = shownTab?.id ?? chosenId;
+
+  const wantsOpen = useSession((state) => state.panes[state.screen].isDockOpen);
+  const wantsMaximised = useSession((state) => state.isDockMaximised);
 
   // If the chosen tab is a timeline that this cluster lacks, the dock stays closed unless it is maximised.
-  const lacksChosenTab = chosenTab === 'timeline' && pane?.id !== 'timeline';
-  const isOpen = useSession(
-    (state) => state.panes[state.screen].isDockOpen && (state.isDockMaximised || !lacksChosenTab),
-  );
-  const isMaximised = useSession((state) => state.isDockMaximised) && isOpen;
+  const lacksChosenTimeline = chosenId === 'timeline' && shownTab?.id !== 'timeline';
+  const isOpen = wantsOpen && (wantsMaximised || !lacksChosenTimeline);
+  const isMaximised = wantsOpen && wantsMaximised;
   const style = useDockSize(box, { isOpen, isMaximised });
 
   const isPast = useIsPast();
-  const isLiveOnly = pane?.isLive === true;
+  const isLiveOnly = shownTab?.isLive === true;
   const hasNothingToShow = isPast && isLiveOnly;
+
+  const toggleOpen = (): void => {
+    // The shown tab becomes the chosen one, or a missing timeline would keep the dock closed.
+    session.setState({ isDockMaximised: false, dockTab: shownId });
+    setPane({ isDockOpen: !isOpen });
+  };
 
   return (
     <section
@@ -42,19 +49,19 @@ export function Dock(): ReactElement {
       className="relative flex min-h-0 shrink-0 flex-col border-t border-line-2 bg-canvas"
     >
       {/* The screen's own heading is hidden with the screen. */}
-      {isMaximised && <h1 className="sr-only">{pane?.name}</h1>}
-      {isOpen && !isMaximised && <DockEdge box={box} tab={chosenTab} />}
+      {isMaximised && <h1 className="sr-only">{shownTab?.name}</h1>}
+      {isOpen && !isMaximised && <DockEdge box={box} tab={chosenId} />}
       <div
         className={classes(
           '@container flex h-(--kl-h-docktabs) shrink-0 items-center gap-0.5 pr-2.5 pl-3',
           isOpen && 'border-b border-line-1',
         )}
       >
-        <DockTabs isOpen={isOpen} active={shownTab} />
+        <DockTabs isOpen={isOpen} active={shownId} />
         <div className="ml-auto flex min-w-0 items-center gap-1.5">
           {/* Tools that don't fit scroll, so the dock's own buttons stay visible. The padding is for focus rings. */}
           <div className="relative -m-1 flex min-w-0 items-center gap-1.5 overflow-x-auto p-1 [scrollbar-width:none]">
-            <Suspense>{isOpen && !hasNothingToShow && pane?.tools}</Suspense>
+            <Suspense>{isOpen && !hasNothingToShow && shownTab?.tools}</Suspense>
           </div>
           {isOpen && (
             <Button
@@ -72,16 +79,13 @@ export function Dock(): ReactElement {
             icon={isOpen ? ChevronDown : ChevronUp}
             iconSize={16}
             aria-label={isOpen ? 'Close dock' : 'Open dock'}
-            onClick={() => {
-              session.setState({ isDockMaximised: false, dockTab: shownTab });
-              setPane({ isDockOpen: !isOpen });
-            }}
+            onClick={toggleOpen}
           />
         </div>
       </div>
       {isOpen && (
-        <div role="tabpanel" aria-label={pane?.name} className="relative min-h-0 flex-1 overflow-hidden">
-          <Suspense>{hasNothingToShow ? <PresentOnly name={pane?.name} /> : pane?.body}</Suspense>
+        <div role="tabpanel" aria-label={shownTab?.name} className="relative min-h-0 flex-1 overflow-hidden">
+          <Suspense>{hasNothingToShow ? <PresentOnly name={shownTab?.name} /> : shownTab?.body}</Suspense>
         </div>
       )}
     </section>

@@ -8,22 +8,24 @@ import { dockLimits, session, setPane, useSession } from '../../shared/app/sessi
  * The dock's minimum height while the timeline shows the past. It leaves room for the overview of the last hour below
  * the timeline.
  */
-const pastPx = 300;
+const pastTimelinePx = 300;
 
-/** The height reserved above the dock: enough for the header and a few rows. */
-const screenPx = 244;
+/** The height that the dock leaves to the screen above it, by what that screen shows. */
+const screenPx = {
+  /** The header and a few rows. */
+  list: 244,
+  /** The header, the headline, and 296 px for the map. */
+  map: 400,
+  /** The header, the editor's bar, and 15 lines of text. A rule's headline and chart need as much. */
+  editor: 448,
+  /** A lesson's card is taller than the map beside it. */
+  lessonBesideMap: 448,
+  /** In a slim window, the card lies below the map. */
+  lessonBelowMap: 568,
+};
 
-/** The header, the headline, and 296 px for the map. */
-const mapPx = 400;
-
-/** An editor keeps 15 lines below the header and its own bar, and a rule's view its headline and its chart. */
-const editorPx = 448;
-
-/** A lesson's card needs more room than the map beside it. In a slim window, it lies below the map. */
-const lessonPx = { beside: 448, below: 568 };
-
-/** A student works in the terminals, so they get twelve lines before the map gets its room. */
-const exerciseTerminals = 'min(310px, 100% - 48px)';
+/** The least height of the terminals in an exercise. The student works in them, so they get twelve lines first. */
+const exerciseTerminalsHeight = 'min(310px, 100% - 48px)';
 
 /** The dock's height, as a CSS style. */
 export function useDockSize(
@@ -43,21 +45,20 @@ export function useDockSize(
   if (isMaximised) return { flex: '1 1 0' };
 
   return {
-    height: isPast && tab === 'timeline' ? Math.max(chosenPx, pastPx) : chosenPx,
+    height: isPast && tab === 'timeline' ? Math.max(chosenPx, pastTimelinePx) : chosenPx,
     maxHeight: `calc(100% - ${reservedPx}px)`,
-    minHeight: isExercise && tab === 'terminals' && !hasEditor ? exerciseTerminals : dockLimits.smallest,
+    minHeight: isExercise && tab === 'terminals' && !hasEditor ? exerciseTerminalsHeight : dockLimits.smallest,
   };
 }
 
-/** The height that the dock leaves to the screen above it. */
 function useReservedPx(hasEditor: boolean): number {
   const { isSlim } = useFrame();
   const isOnMap = useSession(({ screen }) => screen === 'topology');
   const hasLesson = useHost((host) => host.scenario !== null);
 
-  if (!isOnMap) return hasEditor ? editorPx : screenPx;
-  if (hasLesson) return isSlim ? lessonPx.below : lessonPx.beside;
-  return mapPx;
+  if (!isOnMap) return hasEditor ? screenPx.editor : screenPx.list;
+  if (hasLesson) return isSlim ? screenPx.lessonBelowMap : screenPx.lessonBesideMap;
+  return screenPx.map;
 }
 
 /** Closes the dock if a lesson doesn't fit above it. The user may open it again. */

@@ -80,8 +80,9 @@ function healEntries({ host: { faults }, actions }: PaletteSources): readonly Pa
 function dataEntries({ host: { data }, actions }: PaletteSources): readonly PaletteEntry[] {
   if (data.hosts.length === 0) return [];
 
-  // `writing` lists the periods in which data was written. The last has no end while it goes on.
-  const isPaused = data.writing.at(-1)?.until !== null;
+  // `writing` lists the periods in which data was written. One that still goes on has no end.
+  const lastPeriod = data.writing.at(-1);
+  const isPaused = lastPeriod === undefined || lastPeriod.until !== null;
 
   return [
     ...data.hosts.map((sampleHost) => incidentEntry(sampleHost, actions)),

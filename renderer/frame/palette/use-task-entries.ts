@@ -18,6 +18,9 @@ import { counted } from '../../state/selectors/words.ts';
 import type { PaletteEntry } from './palette-entry.ts';
 import { openRecordings } from './palette-recordings.tsx';
 
+/** Builds a `kapacitor` command from these words and one task's ID, addressed to a member that has the task. */
+type TaskCommand = (...words: readonly string[]) => string;
+
 const newTask: PaletteEntry = {
   id: 'tasks.new',
   group: 'Tasks',
@@ -57,12 +60,12 @@ export function useTaskEntries(): readonly PaletteEntry[] {
     return (...words) => kapacitorCommand(member, ...words, id);
   };
 
-  const showEntries = rows.map((row) => showEntry(row, commandFor(row)));
+  const viewingEntries = rows.map((row) => viewingEntry(row, commandFor(row)));
 
-  // One entry is enough, because recordings belong to no task. It is for the open task, or else the first.
-  const recordedFor = rows.find(({ id }) => id === openedTask) ?? rows[0];
-  const recordings = recordedFor === undefined ? [] : [recordingsEntry(recordedFor, canChange)];
-  if (!canListTasks || !canChange) return [...recordings, ...showEntries];
+  // Recordings belong to no task, but their dialog replays them into one. That is the open task, or else the first.
+  const replayTarget = rows.find(({ id }) => id === openedTask) ?? rows[0];
+  const recordings = replayTarget === undefined ? [] : [recordingsEntry(replayTarget, canChange)];
+  if (!canListTasks || !canChange) return [...recordings, ...viewingEntries];
 
   // Offer no actions until all members have responded. Otherwise an action could skip a member that has the task.
   const haveAllAnswered = catalogs.size >= answering.length;
@@ -73,13 +76,10 @@ export function useTaskEntries(): readonly PaletteEntry[] {
     newTask,
     ...(isLab ? [openFolder] : []),
     ...recordings,
-    ...showEntries,
+    ...viewingEntries,
     ...rowsWithActions.flatMap((row) => actionEntries(row, actions, commandFor(row))),
   ];
 }
-
-/** Builds a `kapacitor` command that ends with the task's ID. */
-type TaskCommand = (...words: readonly string[]) => string;
 
 function recordingsEntry({ model }: TaskRow, canRecord: boolean): PaletteEntry {
   return {
@@ -92,7 +92,7 @@ function recordingsEntry({ model }: TaskRow, canRecord: boolean): PaletteEntry {
   };
 }
 
-function showEntry({ id, model }: TaskRow, command: TaskCommand): PaletteEntry {
+function viewingEntry({ id, model }: TaskRow, command: TaskCommand): PaletteEntry {
   const { name } = factsOf(model);
   const state = `${model.type} task, ${model.status}`;
 

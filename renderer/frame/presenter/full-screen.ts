@@ -15,7 +15,8 @@ export function useFullScreen(): void {
 
 /** Returns the function that leaves full screen again. */
 function enterBrowserFullScreen(): () => void {
-  // Where a browser can, it leaves Escape to the page, which closes a menu with it. Holding the key still leaves.
+  // Escape should close a menu, and not end full screen, so the page takes the key where the browser allows it.
+  // Holding the key down still ends full screen.
   const { keyboard } = navigator as { readonly keyboard?: { lock(keys: readonly string[]): Promise<void> } };
   keyboard?.lock(['Escape']).catch(() => undefined);
 
@@ -28,7 +29,10 @@ function enterBrowserFullScreen(): () => void {
   const leave = async (): Promise<void> => {
     const hasEntered = await entering;
     const isStillFull = hasEntered && document.fullscreenElement !== null;
-    if (isStillFull && !session.getState().isPresenting) await document.exitFullscreen();
+
+    // A presentation that has only been remounted keeps the full screen.
+    const hasEnded = !session.getState().isPresenting;
+    if (isStillFull && hasEnded) await document.exitFullscreen();
   };
 
   return () => void leave();

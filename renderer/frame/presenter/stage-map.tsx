@@ -2,7 +2,7 @@
  * The map in presenter mode. It draws the members at a large size, and shows the inbox and which owners are waiting or
  * have taken over. It scales with the screen. The presenter can inject faults here just as on the regular map.
  */
-import { useMemo, useRef, useState, type ReactElement, type ReactNode } from 'react';
+import { useRef, useState, type ReactElement, type ReactNode } from 'react';
 import { useMarkedMember } from '../../features/topology/faults/use-marked-member.ts';
 import { DragHint, DragMarks } from '../../features/topology/map/drag-marks.tsx';
 import { HealthyLinks } from '../../features/topology/map/link-summaries.tsx';
@@ -10,28 +10,26 @@ import { MapLinks } from '../../features/topology/map/map-links.tsx';
 import { useMapMenu } from '../../features/topology/map/map-menu.tsx';
 import { Sides } from '../../features/topology/map/partition-sides.tsx';
 import { pageToMap, useFaultDrag } from '../../features/topology/map/use-fault-drag.ts';
-import { useHost, useWorld } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { DeliveryLines } from '../../shared/map/delivery-lines.tsx';
 import { MapLabel } from '../../shared/map/map-labels.tsx';
 import { MemberRing, type RingHandlers } from '../../shared/map/member-ring.tsx';
 import { PulseLayer } from '../../shared/map/pulse-layer.tsx';
-import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { deliveryRoutes } from '../../state/layout/delivery-routes.ts';
-import { midpoint, type Point } from '../../state/layout/map-geometry.ts';
-import { placeStage } from '../../state/layout/map-places.ts';
-import { mapGroups } from '../../state/layout/split-places.ts';
+import type { Point } from '../../state/layout/map-geometry.ts';
 import type { Owner } from '../../state/selectors/deliveries.ts';
-import { allLinks, type LinkFacts } from '../../state/selectors/links.ts';
 import { beliefAcross, ownerLabel } from '../../state/selectors/member-words.ts';
-import { allMembers, type MemberFacts } from '../../state/selectors/members.ts';
-import { clusterSides } from '../../state/selectors/sides.ts';
-import { ranksOf, shownTopic } from '../../state/selectors/topics.ts';
+import type { MemberFacts } from '../../state/selectors/members.ts';
 import { PictureDefs } from '../../ui/glyphs.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { useSize, type Size } from '../../ui/use-size.ts';
-import { useStable } from '../../ui/use-stable.ts';
 import { StageInbox } from './stage-inbox.tsx';
+import { useStageModel, type StageModel } from './use-stage-model.ts';
+
+/** A narrower map is not drawn. */
+const leastWidthPx = 200;
+/** Up to this many members are drawn large, with all their links. */
+const fewMembers = 3;
 
 export function StageMap({ isSmall }: { readonly isSmall: boolean }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
@@ -39,7 +37,7 @@ export function StageMap({ isSmall }: { readonly isSmall: boolean }): ReactEleme
 
   return (
     <div ref={box} className="relative min-h-0 min-w-0 flex-1">
-      {size !== null && size.width > 200 && <SizedMap size={size} isSmall={isSmall} />}
+      {size !== null && size.width > leastWidthPx && <SizedMap size={size} isSmall={isSmall} />}
     </div>
   );
 }
@@ -49,14 +47,18 @@ function SizedMap({ size, isSmall }: { readonly size: Size; readonly isSmall: bo
   const model = useStageModel(size, isSmall);
   const [hovered, setHovered] = useState<string | null>(null);
   const drag = useFaultDrag(model, (x, y) => pageToMap(layer.current, size, x, y));
-  const { menu, openAt } = useMapMenu();
-  const marked = useMarkedMember(useSession((state) => state.areFaultsOnStage));
+
+  // On the stage, any click opens the fault switches, as a right click does on the regular map.
+  const { element: menu, openAtPointer } = useMapMenu();
+  const areSwitchesShown = useSession((state) => state.areFaultsOnStage);
+  const faultTarget = useMarkedMember(areSwitchesShown);
+
   const { members, links, places, scene } = model;
-  const isFew = members.length <= 3;
+  const isFew = members.length <= fewMembers;
 
   // A larger cluster shows only its faulty links, and only the circle has room for them.
   const shownLinks = links.filter((link) => isFew || (link.hasFault && places.kind === 'circle'));
-  const dragged = drag.drag?.kind === 'member' ? drag.drag : null;
+  const dragged = drag.active?.kind === 'member' ? drag.active : null;
 
   return (
     <div ref={layer} data-stage className="absolute inset-0 touch-none select-none" onPointerDown={drag.onGroundPress}>
@@ -72,8 +74,8 @@ function SizedMap({ size, isSmall }: { readonly size: Size; readonly isSmall: bo
           isSelected={() => false}
           isTabStop={() => false}
           onHover={setHovered}
-          onMenu={openAt}
-          onChoose={({ a, b }, event) => openAt({ kind: 'link', a, b }, event)}
+          onMenu={openAtPointer}
+          onChoose={({ a, b }, event) => openAtPointer({ kind: 'link', a, b }, event)}
           isLarge
         />
         <DeliveryLines
@@ -86,7 +88,7 @@ function SizedMap({ size, isSmall }: { readonly size: Size; readonly isSmall: bo
             key={member.name}
             facts={member}
             at={dragged?.name === member.name ? dragged.at : (places.spots.get(member.name) ?? places.center)}
-            isSelected={member.name === marked}
+            isSelected={member.name === faultTarget}
             isHeld={dragged?.name === member.name}
             radius={places.radius}
             owner={scene.owners.find((owner) => owner.name === member.name)}
@@ -94,33 +96,27 @@ function SizedMap({ size, isSmall }: { readonly size: Size; readonly isSmall: bo
               if (event.button === 0 && members.length > 1) drag.beginMember(member.name, event.clientX, event.clientY);
             }}
             onClick={(event) => {
-              if (!drag.wasDragged()) openAt({ kind: 'member', name: member.name }, event);
+              if (!drag.wasDragged()) openAtPointer({ kind: 'member', name: member.name }, event);
             }}
-            onContextMenu={(event) => openAt({ kind: 'member', name: member.name }, event)}
+            onContextMenu={(event) => openAtPointer({ kind: 'member', name: member.name }, event)}
           />
         ))}
-        {drag.drag !== null && <DragMarks drag={drag.drag} model={model} />}
+        {drag.active !== null && <DragMarks drag={drag.active} model={model} />}
       </svg>
       {places.kind !== 'blocks' && (
         <PulseLayer spots={places.spots} radius={places.radius} width={size.width} height={size.height} />
       )}
       <StageLabels model={model} isSmall={isSmall} />
       <StageInbox places={places} scene={scene} isSmall={isSmall || !isFew} />
-      {drag.drag !== null && <DragHint drag={drag.drag} links={links} />}
+      {drag.active !== null && <DragHint drag={drag.active} links={links} />}
       {menu}
     </div>
   );
 }
 
-function StageLabels({
-  model,
-  isSmall,
-}: {
-  readonly model: ReturnType<typeof useStageModel>;
-  readonly isSmall: boolean;
-}): ReactNode {
+function StageLabels({ model, isSmall }: { readonly model: StageModel; readonly isSmall: boolean }): ReactNode {
   const { host, members, places, scene } = model;
-  const isFew = members.length <= 3;
+  const isFew = members.length <= fewMembers;
 
   return members.map((member) => {
     const owner = scene.owners.find(({ name }) => name === member.name);
@@ -138,35 +134,6 @@ function StageLabels({
       />
     );
   });
-}
-
-/** The data that the map and its drag gestures need. */
-function useStageModel(size: Size, isSmall: boolean) {
-  const host = useHost((state) => state);
-  const facts = useWorld((world) => world.facts);
-  const chosenTopic = useSession((state) => state.topic);
-  const scene = useTopicScene();
-  const members = useMemo(() => allMembers(host), [host]);
-
-  // The links lose their labels, which would be too small to read from a distance.
-  const links = useMemo(() => allLinks(host, facts).map((link) => ({ ...link, label: null })), [host, facts]);
-  const topic = shownTopic(host, chosenTopic);
-  const ranks = ranksOf(host, topic);
-  const groups = useStable(mapGroups(members, clusterSides(host).sides, ranks));
-  const places = useMemo(() => placeStage(groups, size, isSmall), [groups, size, isSmall]);
-
-  return {
-    members,
-    links,
-    scene,
-    places,
-    spots: places.spots,
-    topic: topic?.topic ?? null,
-    ranks,
-    host,
-    middleOf: ({ a, b }: LinkFacts): Point =>
-      midpoint(places.spots.get(a) ?? places.center, places.spots.get(b) ?? places.center),
-  };
 }
 
 interface StageRingProps extends RingHandlers {

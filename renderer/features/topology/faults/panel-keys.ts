@@ -34,6 +34,7 @@ export function onPanelKey(event: KeyboardEvent<HTMLElement>, board: Switchboard
   const group = switchGroups.find((id) => target.closest(`[data-group="${id}"]`) !== null);
   if (group === undefined) return;
 
+  // The first function that knows the key gets it. A key that is held down must not flip a fault again and again.
   let action = focusAction(key, panel, target);
   if (target.matches('[role="switch"]')) action ??= targetAction(key, group, board);
   if (!event.repeat) action ??= faultAction(key.toUpperCase(), group, board, actions);
@@ -48,10 +49,12 @@ function focusAction(key: string, panel: HTMLElement, focused: Element): KeyActi
   if (key === 'Escape') return leavePanel;
 
   const switches = [...panel.querySelectorAll<HTMLElement>('[role="switch"]')];
-  const switchesAt = (position: number) =>
-    switches.filter((other) => (focused.compareDocumentPosition(other) & position) !== 0);
-  const next = switchesAt(Node.DOCUMENT_POSITION_FOLLOWING)[0] ?? switches[0];
-  const previous = switchesAt(Node.DOCUMENT_POSITION_PRECEDING).at(-1) ?? switches.at(-1);
+  const positionOf = (other: Element): number => focused.compareDocumentPosition(other);
+  const later = switches.filter((other) => (positionOf(other) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0);
+  const earlier = switches.filter((other) => (positionOf(other) & Node.DOCUMENT_POSITION_PRECEDING) !== 0);
+
+  const next = later[0] ?? switches[0];
+  const previous = earlier.at(-1) ?? switches.at(-1);
 
   if (key === 'ArrowDown') return () => next?.focus();
   if (key === 'ArrowUp') return () => previous?.focus();
@@ -84,11 +87,13 @@ function faultAction(
   const findRow = (id: SwitchId) => allRows.find((row) => row.id === id);
 
   // A member's number cuts the link towards that member. `there` is from the link's first end to its second.
-  const linkEnds = targets.link?.map(numberOf) ?? [];
-  if (group === 'link' && linkEnds.includes(key)) {
-    return () => cutOneWay(findRow('cut'), key === linkEnds[0] ? 'back' : 'there');
+  if (group === 'link' && targets.link !== null) {
+    const [firstEnd, secondEnd] = targets.link.map(numberOf);
+    if (key === firstEnd) return () => cutOneWay(findRow('cut'), 'back');
+    if (key === secondEnd) return () => cutOneWay(findRow('cut'), 'there');
   }
 
+  // Only a lab with one member has no link.
   const isOnlyMember = targets.link === null;
 
   switch (key) {

@@ -38,13 +38,14 @@ export interface Switchboard {
   readonly rows: Readonly<Record<SwitchGroup, readonly SwitchRow[]>>;
 }
 
-/** The last request of one switch, while it is under way or after it has failed. */
-interface Attempt {
-  readonly pending?: string;
-  readonly error?: string;
-  /** The switch's position when it failed. The error disappears once somebody else has moved the switch. */
-  readonly wasOn?: boolean;
-}
+/** The last request of one switch. A switch that has sent none counts as `done`. */
+type Attempt =
+  | { readonly kind: 'done' }
+  | { readonly kind: 'pending'; readonly text: string }
+  /** `wasOn` is the switch's position when the request failed. */
+  | { readonly kind: 'failed'; readonly error: string; readonly wasOn: boolean };
+
+const done: Attempt = { kind: 'done' };
 
 const pendingTexts: Readonly<Partial<Record<FaultChange['name'], string>>> = {
   'member.crash': 'Crashing…',
@@ -62,9 +63,10 @@ export function useSwitchboard(state: FaultState): Switchboard {
 
   const toRows = (target: Partial<FaultTargets>, switches: readonly FaultSwitch[]): readonly SwitchRow[] =>
     switches.map((fault) => {
+      // The same switch has a separate attempt for each member, link or sender.
       const key = JSON.stringify([fault.id, target]);
       const setAttempt = (attempt: Attempt): void => setAttempts((before) => ({ ...before, [key]: attempt }));
-      return switchRow(fault, { target, attempt: attempts[key] ?? {}, setAttempt, actions });
+      return switchRow(fault, { target, attempt: attempts[key] ?? done, setAttempt, actions });
     });
 
   const targets = faultTargets(state, chosen);
@@ -90,19 +92,22 @@ interface RowContext {
 
 /** Adds the user's actions to a switch. A switch with a `refusal` can't be used now, and sends nothing. */
 function switchRow(fault: FaultSwitch, { target, attempt, setAttempt, actions }: RowContext): SwitchRow {
-  const { pending = null, error = null, wasOn } = attempt;
-  const hasMovedSinceError = wasOn !== fault.isOn;
+  const pending = attempt.kind === 'pending' ? attempt.text : null;
+
+  // An error disappears once somebody else has moved the switch.
+  const error = attempt.kind === 'failed' && attempt.wasOn === fault.isOn ? attempt.error : null;
 
   const send = async (changes: readonly FaultChange[]): Promise<void> => {
     if (fault.refusal !== null) return;
 
-    // A fault can change the default target, which must not move away under the pointer.
+    // Until the user chooses a target, the panel picks one, and a fault can change its pick. Storing the target as the
+    // user's choice keeps the same switches under the pointer.
     chooseTargets(target);
 
     const failure = await actions.sendFault(changes, {
-      onStart: ({ name }) => setAttempt({ pending: pendingTexts[name] ?? 'Switching…' }),
+      onStart: ({ name }) => setAttempt({ kind: 'pending', text: pendingTexts[name] ?? 'Switching…' }),
     });
-    setAttempt(failure === null ? {} : { error: failure.error.message, wasOn: fault.isOn });
+    setAttempt(failure === null ? done : { kind: 'failed', error: failure.error.message, wasOn: fault.isOn });
   };
 
   const saveValues = (part: Partial<FaultValues>): FaultValues => {
@@ -124,7 +129,7 @@ function switchRow(fault: FaultSwitch, { target, attempt, setAttempt, actions }:
   return {
     ...fault,
     pending,
-    error: hasMovedSinceError ? null : error,
+    error,
     flip,
     switchOn,
     edit: fault.isOn ? switchOn : saveValues,

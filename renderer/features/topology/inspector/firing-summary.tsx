@@ -47,18 +47,19 @@ function firingTitle({ alerts, unreadOpen, isWhole }: ClusterFiring): string {
 /** Such as `24 from dead_host, 9 from five other tasks`. An original names only the topics. */
 function describeOrigins(alerts: readonly Firing[]): string {
   const areTasksKnown = alerts.every(({ task }) => task);
-  const origin = areTasksKnown ? 'task' : 'topic';
+  const originKind = areTasksKnown ? 'task' : 'topic';
 
-  // A script's own topic is always shown as its task.
-  const groups = grouped(alerts, (alert) => taskOfTopic(alert.topic) ?? alert[origin]);
-  const sizes = Array.from(groups, ([name, group]) => ({ name, count: group.length }));
-  sizes.sort((a, b) => b.count - a.count);
+  // The handlers in a script have a topic that is named after their task, so that task is known in any case.
+  const groups = grouped(alerts, (alert) => taskOfTopic(alert.topic) ?? alert[originKind]);
+  const origins = Array.from(groups, ([name, group]) => ({ name, count: group.length }));
+  origins.sort((a, b) => b.count - a.count);
 
-  const [largest, ...others] = sizes;
+  // Up to two origins are named. Of more, only the largest is.
+  const [largest, ...others] = origins;
   if (largest === undefined || others.length <= 1) {
-    return sizes.map(({ name, count }) => `${figure(count)} from ${name}`).join(', ');
+    return origins.map(({ name, count }) => `${figure(count)} from ${name}`).join(', ');
   }
 
-  const rest = `${figure(alerts.length - largest.count)} from ${inWords(others.length)} other ${origin}s`;
+  const rest = `${figure(alerts.length - largest.count)} from ${inWords(others.length)} other ${originKind}s`;
   return `${figure(largest.count)} from ${largest.name}, ${rest}`;
 }

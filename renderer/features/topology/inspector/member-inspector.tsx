@@ -26,7 +26,7 @@ import { OwnedTopicsSection } from './owned-topics.tsx';
 import { MemberProblems } from './problem-sections.tsx';
 import { ProcessSection } from './process-section.tsx';
 import { ReachSection } from './reach-section.tsx';
-import { TakeoverSections, useHeldAlert } from './takeover-sections.tsx';
+import { TakeoverSections, useTakeoverAlert } from './takeover-sections.tsx';
 
 export function MemberInspector({ name }: { readonly name: string }): ReactElement | null {
   const host = useWorld((world) => world.host);
@@ -39,6 +39,7 @@ export function MemberInspector({ name }: { readonly name: string }): ReactEleme
   return (
     <>
       <InspectorHead title={shownName(name)} id={member.id} chips={<Chips facts={facts} />} />
+      {/* `deadAt` is when a suspected member will be declared dead. */}
       {facts.deadAt !== null && facts.suspectSince !== null && (
         <Countdown from={facts.suspectSince} until={facts.deadAt} />
       )}
@@ -104,6 +105,7 @@ function ProcessNote({ member }: { readonly member: LabMember }): ReactElement |
   );
 }
 
+const mostWhyLines = 12;
 const whyTitles: Partial<Record<MemberFacts['status'], string>> = { dead: 'Why dead', suspect: 'Why suspect' };
 
 /**
@@ -123,7 +125,7 @@ function WhySection({ facts }: { readonly facts: MemberFacts }): ReactElement | 
         aria-label={title}
         className="grid max-h-40 grid-cols-[auto_1fr] gap-x-2 gap-y-1 overflow-y-auto text-xs"
       >
-        {lines.slice(-12).map((line, index) => (
+        {lines.slice(-mostWhyLines).map((line, index) => (
           <li key={`${line.at}-${index}`} className="contents">
             <Time at={line.at} format={(at) => clock(at, 1)} />
             <span className={line.strong ? 'font-[550]' : ''}>{line.text}</span>
@@ -137,7 +139,7 @@ function WhySection({ facts }: { readonly facts: MemberFacts }): ReactElement | 
 function Foot({ facts: { name, process, badge } }: { readonly facts: MemberFacts }): ReactElement {
   const actions = useActions();
   // The alert that this member is waiting to take over, or has just taken over.
-  const heldAlert = useHeldAlert(name);
+  const takeoverAlert = useTakeoverAlert(name);
   const isLab = useIsLab();
   const hasOthers = useHost((host) => host.members.length > 1);
   const hasFault = useHost((host) => host.faults.some(({ members }) => members.includes(name)));
@@ -155,8 +157,8 @@ function Foot({ facts: { name, process, badge } }: { readonly facts: MemberFacts
       {!isLab && <OutlookButton name={name} />}
       {isLab && <Button icon={ScrollText} bare aria-label="Log" title="Log" onClick={() => openLog(name)} />}
       <Button icon={SquareTerminal} bare aria-label="Terminal" title="Terminal" onClick={() => openTerminal(name)} />
-      {heldAlert !== null && (
-        <Button icon={Route} onClick={() => openAlert(heldAlert.key)}>
+      {takeoverAlert !== null && (
+        <Button icon={Route} onClick={() => openAlert(takeoverAlert.key)}>
           Follow this alert
         </Button>
       )}

@@ -11,7 +11,10 @@ export function probesPerSecond(probes: ReadonlyMap<number, number>, now: number
 
 /** Probes per second and member, lately. The seconds before the first probe don't count. */
 export function probeRate(counts: readonly number[], memberCount: number): number {
-  const secondsSinceFirst = counts.length - counts.findIndex((count) => count > 0);
+  const firstProbeIndex = counts.findIndex((count) => count > 0);
+  if (firstProbeIndex === -1) return 0;
+
+  const secondsSinceFirst = counts.length - firstProbeIndex;
   const seconds = Math.min(averagedSeconds, secondsSinceFirst);
   const total = counts.slice(-seconds).reduce((sum, count) => sum + count, 0);
 

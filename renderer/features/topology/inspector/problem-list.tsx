@@ -1,22 +1,16 @@
 /** A list of problems. Each unfolds into its evidence, its remedy, the tasks that it concerns and its consequences. */
-import { ChevronDown, ChevronRight, FileCode, SlidersHorizontal, Split } from 'lucide-react';
+import { ChevronDown, ChevronRight, SlidersHorizontal } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { inList, type Problem, type Weight } from '../../../../electron/contract/verdict/problem.ts';
-import { problemEvidence } from '../../../../electron/contract/verdict/report-sentences.ts';
-import { isFromChronograf } from '../../../../member/base/rule-name.ts';
 import { useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
-import { goTo, openSearch, openTask, openTopic } from '../../../shared/app/session.ts';
-import { LinkRow } from '../../../shared/screen/inspector-parts.tsx';
-import { Named, useRuleNames } from '../../../shared/tasks/rule-names.tsx';
-import { handlerProblems } from '../../../shared/verdict/handler-problems.ts';
-import { IntendedButton } from '../../../shared/verdict/intended-button.tsx';
+import { goTo, openSearch } from '../../../shared/app/session.ts';
+import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { VerdictGlyph } from '../../../shared/verdict/verdict-glyph.tsx';
 import {
   affectedTasks,
   groupConsequences,
   problemTitle,
   taskCountText,
-  type ConsequenceGroup,
 } from '../../../state/selectors/problem-words.ts';
 import { dayAndTime } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -25,7 +19,7 @@ import { Fold } from '../../../ui/fold.tsx';
 import type { StatusShape } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { useNow } from '../../../ui/use-now.ts';
-import { VisibleRows } from '../../../ui/visible-rows.tsx';
+import { Explanation } from './problem-explanation.tsx';
 
 const shapes: Readonly<Record<Weight, StatusShape | 'failing'>> = {
   failing: 'failing',
@@ -33,14 +27,10 @@ const shapes: Readonly<Record<Weight, StatusShape | 'failing'>> = {
   unknown: 'unknown',
   note: 'left',
 };
-/**
- * The codes of problems that the user can declare to be intended. Members raise them when a task loses something that
- * it used to have.
- */
-const mayBeIntended: ReadonlySet<string> = new Set(['task-cut-off', 'no-data', 'data-awaited']);
 
 type ListedProblem = Problem & { readonly consequences?: readonly Problem[] };
 
+/** Identifies a problem from one report to the next, so that it stays unfolded. */
 const problemKey = ({ code, remedy, members, subjects, text }: Problem): string =>
   [code, remedy, members[0], subjects[0] ?? text].join(' ');
 
@@ -60,7 +50,8 @@ export function ProblemList({
   fillsPane = false,
 }: ProblemListProps): ReactElement {
   const [isExpanded, setExpanded] = useState(false);
-  // The button would take as much room as one more problem.
+
+  // A single extra problem is shown at once, because the button for it would take as much room.
   const isShort = problems.length <= mostShown + 1;
   const shown = isExpanded || isShort ? problems : problems.slice(0, mostShown);
 
@@ -114,7 +105,7 @@ function ProblemItem({
         <Icon of={ChevronRight} size={14} className="mt-[3px] ml-2 text-ink-2 group-open/problem:rotate-90" />
       </summary>
       <div className="mt-2 grid grid-cols-1 gap-2 pl-[22px] empty:hidden">
-        <Explanation problems={[problem]} hasEffect={consequences.length === 0} />
+        <Explanation problems={[problem]} showsEffect={consequences.length === 0} />
         {code === 'influxdb-unreachable' && <InfluxSettingsButton />}
         {consequences.length > 0 && <Consequences problems={consequences} />}
       </div>
@@ -146,80 +137,12 @@ function Consequences({ problems }: { readonly problems: readonly Problem[] }): 
           return (
             <li key={problemKey(first)} data-problem={first.code}>
               <Fold summary={<Named text={group.title} />} note={tasks.ids.length > 0 && taskCountText(tasks)}>
-                <Explanation problems={group.problems} hasEffect />
+                <Explanation problems={group.problems} showsEffect />
               </Fold>
             </li>
           );
         })}
       </ul>
     </div>
-  );
-}
-
-/**
- * The evidence, what to do, and the tasks. The problems are all of one kind. `hasEffect` adds the sentence about
- * their effect, which a list of consequences would only repeat.
- */
-function Explanation({
-  problems,
-  hasEffect,
-}: Pick<ConsequenceGroup, 'problems'> & { readonly hasEffect: boolean }): ReactElement {
-  const [first] = problems;
-  const { code, weight, text, subjects, effect, remedy } = first;
-  const evidence = problemEvidence(first);
-  const { ids: taskIds } = affectedTasks(problems);
-  const hasTasks = taskIds.length > 0;
-  const hasAdvice = effect + remedy !== '';
-
-  // A subject may have parts, as in `TOPIC/HANDLER`. Subjects are listed unless the text or the task rows name them.
-  const subjectParts = subjects.flatMap((subject) => subject.split('/'));
-  const hasUnnamedSubjects = !hasTasks && subjectParts.some((part) => !text.includes(part));
-  const [handler] = handlerProblems(problems);
-
-  return (
-    <>
-      {evidence !== '' && (
-        <p className="rounded-sm bg-hover px-2 py-1.5 font-mono text-xs select-text">
-          <Named text={evidence} />
-        </p>
-      )}
-      {hasAdvice && (
-        <p>
-          {hasEffect && effect} {remedy}
-        </p>
-      )}
-      {hasUnnamedSubjects && (
-        <p className="text-xs text-ink-2 select-text">
-          It concerns <Named text={subjects.join(', ')} />.
-        </p>
-      )}
-      {handler !== undefined && !hasTasks && (
-        <LinkRow icon={Split} text={handler.topic} onClick={() => openTopic(handler.topic)} />
-      )}
-      {hasTasks && <TaskRows ids={taskIds} />}
-      {weight !== 'note' && mayBeIntended.has(code) && (
-        <div className="empty:hidden">
-          <IntendedButton tasks={taskIds} />
-        </div>
-      )}
-    </>
-  );
-}
-
-function TaskRows({ ids }: { readonly ids: readonly string[] }): ReactElement {
-  // Only a rule that Chronograf has made has a name apart from its ID, so names are read only if there is one.
-  const ruleName = useRuleNames(ids.some(isFromChronograf));
-  const tasks = ids.map((id) => ({ id, name: ruleName(id) })).sort((a, b) => a.name.localeCompare(b.name));
-
-  return (
-    <ul className="max-h-48 overflow-y-auto">
-      <VisibleRows as="li" rows={tasks} keyOf={({ id }) => id} rowPx={26}>
-        {({ id, name }, place) => (
-          <li {...place}>
-            <LinkRow icon={FileCode} text={name} onClick={() => openTask(id)} />
-          </li>
-        )}
-      </VisibleRows>
-    </ul>
   );
 }

@@ -11,18 +11,22 @@ import { ProblemNotes, UnlistedWarnings } from './problem-sections.tsx';
 import { UnreachableSections } from './unreachable-sections.tsx';
 
 export function ProblemsPane(): ReactElement {
+  // The roots are the problems that no other problem has caused.
   const roots = useVerdict((verdict) => verdict.roots);
   const areOriginals = useAreOriginals();
   const isAnyResponding = useAnswering().length > 0;
 
   // An original sends no report, so the app surveys it: it reads its tasks and figures through the API.
-  const isSurveyed = useHost(({ members }) =>
+  const areAllSurveyed = useHost(({ members }) =>
     members.every(({ process, survey }) => process !== 'running' || survey?.error === null),
   );
 
-  // The headline and Details already say that an original doesn't report deliveries.
-  const isSaidElsewhere = (code: string): boolean => code === 'no-report' && areOriginals && isSurveyed;
-  const problems = roots.filter(({ code, weight }) => weight !== 'note' && !isSaidElsewhere(code));
+  // The problem `no-report` is left out for surveyed originals. The headline and Details already say that an original
+  // doesn't report its deliveries.
+  const hidesNoReport = areOriginals && areAllSurveyed;
+  const listed = hidesNoReport ? roots.filter(({ code }) => code !== 'no-report') : roots;
+
+  const problems = listed.filter(({ weight }) => weight !== 'note');
   const notes = roots.filter(({ weight }) => weight === 'note');
   const noProblemText = areOriginals ? 'None was found.' : 'None. Data arrives, tasks run, and no handler is behind.';
 
@@ -37,7 +41,7 @@ export function ProblemsPane(): ReactElement {
       </div>
       {isAnyResponding ? <FiringSummary /> : <UnreachableSections />}
       <Section className="empty:hidden">
-        {/* The app has not watched an original for long, so missing data is only a note, and must not be overlooked. */}
+        {/* An original's notes start unfolded. Missing data is only a note there, and must not be overlooked. */}
         <ProblemNotes notes={notes} isOpen={areOriginals} />
         <UnlistedWarnings />
       </Section>

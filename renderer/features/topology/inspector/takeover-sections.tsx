@@ -19,15 +19,14 @@ import { LargeFigure } from './large-figure.tsx';
 import { TopicSection } from './topic-section.tsx';
 
 /** The alert that this owner is waiting to take over, or has just taken over. */
-export function useHeldAlert(name: string): AlertRecord | null {
-  // `arrival` is the topic's latest delivery.
-  const { owners, arrival } = useTopicScene();
+export function useTakeoverAlert(name: string): AlertRecord | null {
+  const { owners, arrival: latestDelivery } = useTopicScene();
   const owner = owners.find((candidate) => candidate.name === name);
 
+  // If the owner has taken over, the topic's latest delivery is the one that it has made.
   const hasTakenOver = owner !== undefined && owner.tookOver !== null;
-  const takenKey = hasTakenOver ? arrival?.key : undefined;
-  const awaitedKey = owner?.wait?.key;
-  const key = awaitedKey ?? takenKey;
+  const deliveredKey = hasTakenOver ? latestDelivery?.key : undefined;
+  const key = owner?.wait?.key ?? deliveredKey;
 
   return useWorld(({ host }) => host?.alerts.find((alert) => alert.key === key) ?? null);
 }
@@ -35,7 +34,7 @@ export function useHeldAlert(name: string): AlertRecord | null {
 export function TakeoverSections({ name }: { readonly name: string }): ReactElement | null {
   const host = useWorld((world) => world.host);
   const { owners } = useTopicScene();
-  const alert = useHeldAlert(name);
+  const alert = useTakeoverAlert(name);
   const owner = owners.find((candidate) => candidate.name === name);
   if (host === null || alert === null || owner === undefined) return null;
 

@@ -17,9 +17,9 @@ export function UnreachableSections(): ReactElement {
   const now = useNow(1000);
 
   const causes = [...new Set(reach.flatMap(({ report }) => report?.cause ?? []))];
-  const nextTryAt = Math.min(...reach.flatMap((member) => member.nextTryAt ?? []));
-  const willRetry = nextTryAt < Infinity;
-  const reports = reach.flatMap(({ report }) => (report === null ? [] : reportText(report)));
+  const retryTimes = reach.flatMap(({ nextTryAt }) => nextTryAt ?? []);
+  const retryNote = retryTimes.length > 0 && `retrying in ${age(Math.min(...retryTimes) - now)}`;
+  const reportTexts = reach.flatMap(({ report }) => (report === null ? [] : reportText(report)));
 
   return (
     <>
@@ -40,8 +40,8 @@ export function UnreachableSections(): ReactElement {
         title="Connection checks"
         note={
           <span className="flex items-center gap-1">
-            {willRetry && `retrying in ${age(nextTryAt - now)}`}
-            {reports.length > 0 && <CopyButton label="Copy report" text={reports.join('\n\n')} />}
+            {retryNote}
+            {reportTexts.length > 0 && <CopyButton label="Copy report" text={reportTexts.join('\n\n')} />}
           </span>
         }
       >

@@ -41,10 +41,10 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
   const isGossipShown = useSession((state) => state.isGossipShown);
   const [hovered, setHovered] = useState<string | null>(null);
 
-  const { menu, openMenu, openAt } = useMapMenu();
+  const menu = useMapMenu();
   const drag = useFaultDrag(model, (x, y) => pageToMap(layer.current, size, x, y));
   const { links, highlighted, isSelected } = useShownLinks(model, hovered);
-  const focus = useMapFocus({ model, links, stage, onMenu: openMenu });
+  const focus = useMapFocus({ model, links, stage, onMenu: menu.openFromKeyboard });
 
   // A map that is low lays its members out in rows, and has no room for a legend.
   const isInRows = model.places.kind === 'row' || model.places.kind === 'rows';
@@ -58,7 +58,7 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
       data-region="canvas"
       tabIndex={-1}
       onPointerDown={drag.onGroundPress}
-      onKeyDown={focus.onKey}
+      onKeyDown={focus.onKeyDown}
       className="dotted-canvas relative min-h-0 min-w-0 flex-1 touch-none overflow-hidden outline-none select-none"
     >
       <div
@@ -79,14 +79,14 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
             isSelected={isSelected}
             isTabStop={focus.isTabStop}
             onHover={setHovered}
-            onMenu={openAt}
+            onMenu={menu.openAtPointer}
             onChoose={({ a, b }) => select({ kind: 'link', a, b })}
-            onFocusKey={focus.setKey}
+            onFocusKey={focus.noteFocus}
           />
           <DeliveryLines routes={model.routes} patternId="map" />
           <RowFaults model={model} />
-          <MapMembers model={model} drag={drag} focus={focus} onHover={setHovered} onMenu={openAt} />
-          {drag.drag !== null && <DragMarks drag={drag.drag} model={model} />}
+          <MapMembers model={model} drag={drag} focus={focus} onHover={setHovered} onMenu={menu.openAtPointer} />
+          {drag.active !== null && <DragMarks drag={drag.active} model={model} />}
         </svg>
         {isGossipShown && model.places.kind !== 'blocks' && <Pulses model={model} links={links} size={size} />}
         <MapOverlay model={model} highlighted={highlighted} height={size.height} />
@@ -94,8 +94,8 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
       <OutlookBanner topic={model.topic} />
       {hasLegend && <MapLegend isCircle={model.places.kind === 'circle'} hasLinks={model.links.length > 0} />}
       <ZoomButtons onZoom={zoom} onFit={fit} />
-      {drag.drag !== null && <DragHint drag={drag.drag} links={model.links} />}
-      {menu}
+      {drag.active !== null && <DragHint drag={drag.active} links={model.links} />}
+      {menu.element}
     </div>
   );
 }

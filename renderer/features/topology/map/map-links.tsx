@@ -3,7 +3,7 @@ import { useEffect, useState, type MouseEvent, type ReactElement } from 'react';
 import { LinkLanes } from '../../../shared/map/link-lanes.tsx';
 import { isHealthy, type LinkFacts } from '../../../state/selectors/links.ts';
 import type { Drag } from './drag-rules.ts';
-import type { OpenAt } from './map-menu.tsx';
+import type { OpenAtPointer } from './map-menu.tsx';
 import type { MapDrag } from './use-map-drag.ts';
 import type { MapModel } from './use-map-model.ts';
 
@@ -16,7 +16,7 @@ interface MapLinksProps {
   readonly isSelected: (link: LinkFacts) => boolean;
   readonly isTabStop: (key: string) => boolean;
   readonly onHover: (key: string | null) => void;
-  readonly onMenu: OpenAt;
+  readonly onMenu: OpenAtPointer;
   readonly onFocusKey?: (key: string) => void;
   /** Called when the user clicks a link anywhere but on its drag handle. */
   readonly onChoose: (link: LinkFacts, event: MouseEvent<SVGGElement>) => void;
@@ -62,12 +62,12 @@ export function MapLinks(props: MapLinksProps): ReactElement {
             radius={places.radius}
             label={`Link ${link.a} to ${link.b}, ${link.words}`}
             isThick={isHovered || isLarge}
-            hasGrip={isHovered && drag.drag?.kind !== 'across'}
+            hasGrip={isHovered && drag.active?.kind !== 'across'}
             isSelected={isSelected(link)}
             isThin={!isLarge && isMany && isHealthy(link)}
             middle={model.middleOf(link)}
             tabIndex={isTabStop(key) ? 0 : -1}
-            draft={pendingCut(drag.drag, link)}
+            draft={pendingCut(drag.active, link)}
             onClick={(event) => {
               if (drag.wasDragged()) return;
               const isOnGrip = event.target instanceof Element && event.target.closest('[data-grip]') !== null;

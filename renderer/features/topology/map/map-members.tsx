@@ -3,7 +3,7 @@ import { select, useSession } from '../../../shared/app/session.ts';
 import { useAreSwitchesShown } from '../../../shared/app/use-inspector.ts';
 import { useMarkedMember } from '../faults/use-marked-member.ts';
 import { MapMember } from './map-member.tsx';
-import type { OpenAt } from './map-menu.tsx';
+import type { OpenAtPointer } from './map-menu.tsx';
 import type { MapDrag } from './use-map-drag.ts';
 import type { MapFocus } from './use-map-focus.ts';
 import type { MapModel } from './use-map-model.ts';
@@ -13,7 +13,7 @@ interface MapMembersProps {
   readonly drag: MapDrag;
   readonly focus: MapFocus;
   readonly onHover: (name: string | null) => void;
-  readonly onMenu: OpenAt;
+  readonly onMenu: OpenAtPointer;
 }
 
 /** Draws each member as a ring on the map. A dragged ring follows the pointer, and springs back when released. */
@@ -27,7 +27,7 @@ export function MapMembers({ model, drag, focus, onHover, onMenu }: MapMembersPr
   const marked = faultTarget ?? selected;
 
   const { members, places, spots, ranks, topic } = model;
-  const dragged = drag.drag?.kind === 'member' ? drag.drag : null;
+  const dragged = drag.active?.kind === 'member' ? drag.active : null;
 
   return (
     <>
@@ -59,7 +59,7 @@ export function MapMembers({ model, drag, focus, onHover, onMenu }: MapMembersPr
             }}
             onPointerEnter={() => onHover(name)}
             onPointerLeave={() => onHover(null)}
-            onFocus={() => focus.setKey(`member:${name}`)}
+            onFocus={() => focus.noteFocus(`member:${name}`)}
           />
         );
       })}

@@ -6,7 +6,7 @@ import type { MenuPoint } from '../../../ui/menu.tsx';
 import { OutlookMenu } from '../failover/outlook-menu.tsx';
 
 export type MapItem = Exclude<Selection, { kind: 'cluster' }>;
-export type OpenAt = (item: MapItem, event: MouseEvent<SVGGElement>) => void;
+export type OpenAtPointer = (item: MapItem, event: MouseEvent<SVGGElement>) => void;
 
 interface Opened {
   readonly name: string;
@@ -16,11 +16,10 @@ interface Opened {
 
 export interface MapMenu {
   /** The open menu, for the map to render. */
-  readonly menu: ReactElement | null;
-  /** For the keyboard. `from` gets the focus back when the menu closes. */
-  readonly openMenu: (item: MapItem, at: MenuPoint, from: SVGElement) => void;
-  /** For the mouse. The menu opens at the pointer. */
-  readonly openAt: OpenAt;
+  readonly element: ReactElement | null;
+  /** `from` gets the focus back when the menu closes. */
+  readonly openFromKeyboard: (item: MapItem, at: MenuPoint, from: SVGElement) => void;
+  readonly openAtPointer: OpenAtPointer;
 }
 
 export function useMapMenu(): MapMenu {
@@ -28,17 +27,20 @@ export function useMapMenu(): MapMenu {
   const canBreak = useCanBreak();
   const isLab = useIsLab();
 
-  const openMenu: MapMenu['openMenu'] = (item, at, returnFocus) => {
+  const open: MapMenu['openFromKeyboard'] = (item, at, returnFocus) => {
     if (canBreak) {
       select(item);
       openFaults(item.kind);
-    } else if (!isLab && item.kind === 'member') setOpened({ name: item.name, at, returnFocus });
+    } else if (!isLab && item.kind === 'member') {
+      setOpened({ name: item.name, at, returnFocus });
+    }
   };
 
-  const openAt: OpenAt = (item, event) => {
+  const openAtPointer: OpenAtPointer = (item, event) => {
     event.preventDefault();
-    openMenu(item, { x: event.clientX, y: event.clientY }, event.currentTarget);
+    open(item, { x: event.clientX, y: event.clientY }, event.currentTarget);
   };
 
-  return { menu: opened && <OutlookMenu {...opened} onClose={() => setOpened(null)} />, openMenu, openAt };
+  const element = opened && <OutlookMenu {...opened} onClose={() => setOpened(null)} />;
+  return { element, openFromKeyboard: open, openAtPointer };
 }

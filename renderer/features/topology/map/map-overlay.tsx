@@ -30,8 +30,11 @@ export function MapOverlay({ model, highlighted, height }: MapOverlayProps): Rea
 
   // A single member that can't be reached may have others that the app doesn't know of.
   const isAlone = members.length === 1 && members[0]?.process !== 'unreachable';
+
+  // A low map puts the note right below the member's ring and label.
   const noteOffset = places.label.isLow ? places.radius + 44 : 130;
   const noteAt = { x: places.center.x, y: places.center.y + noteOffset };
+  const hasRoomForNote = noteAt.y + noteHeight <= height;
 
   return (
     <>
@@ -53,7 +56,7 @@ export function MapOverlay({ model, highlighted, height }: MapOverlayProps): Rea
       {places.kind === 'circle' && topic !== null && <TopicHub at={places.center} sender={deliveringOwner(model)} />}
       {places.data !== null && <DataCard at={places.data} model={model} />}
       <InboxCard at={places.inbox} model={model} />
-      {isAlone && noteAt.y + noteHeight <= height && <LonelyNote at={noteAt} />}
+      {isAlone && hasRoomForNote && <LonelyNote at={noteAt} />}
       <LastUpdated />
     </>
   );
@@ -86,16 +89,20 @@ function useStaleness(): (name: string) => number | null {
   const isConnected = useWorld((world) => world.connection === 'live');
   const now = useNow(1000);
 
+  // A lane is one direction of a link, with the key `FROM>TO`. The time is 0 if the member has never probed.
+  const lastProbeBy = (name: string): number => {
+    const outgoing = Object.entries(lanes).filter(([key]) => key.startsWith(`${name}>`));
+    const probeTimes = outgoing.flatMap(([, lane]) => [lane.answeredAt, lane.failedAt ?? 0]);
+    return Math.max(0, ...probeTimes);
+  };
+
   return (name) => {
     if (host === null || host.members.length < 2) return null;
 
     const member = memberOf(host.members, name);
     if (member === undefined) return null;
 
-    // A lane is one direction of a link, with the key `FROM>TO`. A member that probes others is not stale.
-    const outgoing = Object.entries(lanes).filter(([key]) => key.startsWith(`${name}>`));
-    const probeTimes = outgoing.flatMap(([, lane]) => [lane.answeredAt, lane.failedAt ?? 0]);
-    const lastProbeAt = Math.max(0, ...probeTimes);
-    return staleness(member.seenAt, member.process, isConnected, lastProbeAt, now);
+    // A member that still probes others is not stale.
+    return staleness(member.seenAt, member.process, isConnected, lastProbeBy(name), now);
   };
 }

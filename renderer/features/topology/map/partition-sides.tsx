@@ -10,6 +10,9 @@ import type { MapModel } from './use-map-model.ts';
 
 type SidesModel = Pick<MapModel, 'places' | 'links'>;
 
+/** In the column layout, the dividing line ends this far above the bottom of the areas. */
+const columnLineInsetPx = 128;
+
 /** Draws an area for each side of a split, and a line between them. */
 export function Sides({
   model,
@@ -21,7 +24,8 @@ export function Sides({
   const { areas } = model.places;
   if (areas.length === 0) return null;
 
-  // The members that don't run have an area too, but it is no side, and no line divides it from the others.
+  // An area's `side` lists its members. The members that don't run have an area too, whose `side` is empty. No line
+  // divides it from the others.
   const sides = areas.filter(({ side }) => side.length > 0);
 
   return (
@@ -29,18 +33,20 @@ export function Sides({
       {areas.map((area) => (
         <SideArea key={area.side.join()} area={area} isLarge={isLarge} />
       ))}
-      {sides.slice(1).map((area, index) => (
-        <DividingLine key={area.side.join()} left={sides[index] ?? area} right={area} model={model} />
-      ))}
+      {sides.map((right, index) => {
+        const left = sides[index - 1];
+        return left && <DividingLine key={right.side.join()} left={left} right={right} model={model} />;
+      })}
     </>
   );
 }
 
 function SideArea({ area, isLarge }: { readonly area: Area; readonly isLarge: boolean }): ReactElement {
   const { x, y, width, height, side, caption: captionHeight } = area;
-  const middle = x + width / 2;
+  const middleX = x + width / 2;
   const host = useHost((state) => state);
 
+  // The caption names the side, and says what its members believe. It is shortened to fit the area.
   const letterPx = isLarge ? 7.6 : 6;
   const mostLetters = Math.floor((width - 12) / letterPx);
   const [title, belief] = sideCaption(host, side, mostLetters);
@@ -64,10 +70,10 @@ function SideArea({ area, isLarge }: { readonly area: Area; readonly isLarge: bo
       {captionHeight > 0 && (
         <g textAnchor="middle">
           <path d={`M${x} ${y + captionHeight + 0.5}h${width}`} stroke="var(--kl-line-2)" />
-          <text x={middle} y={y + 23} fontSize={isLarge ? 16 : 13} fontWeight="600" fill="var(--kl-ink-1)">
+          <text x={middleX} y={y + 23} fontSize={isLarge ? 16 : 13} fontWeight="600" fill="var(--kl-ink-1)">
             {title}
           </text>
-          <text x={middle} y={y + (isLarge ? 43 : 40)} fontSize={isLarge ? 14 : 12} fill="var(--kl-ink-2)">
+          <text x={middleX} y={y + (isLarge ? 43 : 40)} fontSize={isLarge ? 14 : 12} fill="var(--kl-ink-2)">
             {belief}
           </text>
         </g>
@@ -89,7 +95,7 @@ function DividingLine({
   const x = (left.x + left.width + right.x) / 2;
   const top = Math.min(left.y, right.y);
   const bottom = Math.max(left.y + left.height, right.y + right.height);
-  const middle = model.places.center.y;
+  const middleY = model.places.center.y;
 
   // A partition that the user has caused has the colour of faults.
   const isInjected = model.links.some((link) => link.hasFault);
@@ -98,14 +104,14 @@ function DividingLine({
   // The line between the sides has a gap in the middle for a fault icon. The column layout, for three members,
   // leaves out the gap and the icon, because each link has its own icon.
   const path = isColumn
-    ? `M${x} ${right.y + 4}V${bottom - 128}`
-    : `M${x} ${top + 10}V${middle - 18}M${x} ${middle + 18}V${bottom - 10}`;
+    ? `M${x} ${right.y + 4}V${bottom - columnLineInsetPx}`
+    : `M${x} ${top + 10}V${middleY - 18}M${x} ${middleY + 18}V${bottom - 10}`;
 
   return (
     <g aria-hidden="true" style={{ color: ink }}>
       <path d={path} stroke="currentColor" strokeWidth="1.8" strokeDasharray="2 6" strokeLinecap="round" />
       {!isColumn && (
-        <g transform={`translate(${x} ${middle})`}>
+        <g transform={`translate(${x} ${middleY})`}>
           <circle r="13" fill="var(--kl-canvas)" stroke="currentColor" strokeWidth="1.6" />
           <g transform="translate(-7 -7)">
             <Icon of={Unlink} size={14} />

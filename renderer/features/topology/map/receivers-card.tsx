@@ -34,12 +34,12 @@ export function ReceiversCard({ at, scene, listing }: ReceiversCardProps): React
   // `places` counts the receivers by where a lab sends their alerts.
   const usesInbox = isLab && listing.places['inbox'] !== undefined;
   const fault = usesInbox ? inboxFaultLabel(host) : null;
-  const place = placeText(listing, isLab);
+  const footText = placeText(listing, isLab);
 
   // What is waiting matters more than what was sent last.
   const topics = receivers.map(({ topic }) => topic);
   const [backlog] = backlogLines(host, now, topics);
-  const last = backlog === undefined ? lastAccepted(host, listing) : null;
+  const lastSent = backlog === undefined ? lastAccepted(host, listing) : null;
   const idleText = hasReceivers ? 'nothing lately' : '';
 
   return (
@@ -62,35 +62,34 @@ export function ReceiversCard({ at, scene, listing }: ReceiversCardProps): React
           </span>
           <span className={classes(cardLine, 'mt-[3px] text-ink-2')}>{receiverNames(listing)}</span>
           <CardLines
-            level={last?.level ?? null}
-            lines={[backlog ?? last?.text ?? idleText]}
+            level={lastSent?.level ?? null}
+            lines={[backlog ?? lastSent?.text ?? idleText]}
             isBacklog={backlog !== undefined}
           />
         </span>
-        {place !== null && <CardFoot place={place} fault={fault} usesInbox={usesInbox} />}
+        {footText !== null && <CardFoot {...footText} fault={fault} usesInbox={usesInbox} />}
       </button>
     </div>
   );
 }
 
-interface CardFootProps {
-  readonly place: PlaceText;
+interface CardFootProps extends PlaceText {
   /** The inbox's fault, which is shown in place of the text. */
   readonly fault: string | null;
   readonly usesInbox: boolean;
 }
 
 /** Says where the alerts really end up. */
-function CardFoot({ place, fault, usesInbox }: CardFootProps): ReactElement {
-  const placeInk = place.isWarning ? 'text-suspect' : 'text-ink-3';
-  const ink = fault === null ? placeInk : 'font-semibold text-fault';
+function CardFoot({ text, isWarning, fault, usesInbox }: CardFootProps): ReactElement {
+  const textInk = isWarning ? 'text-suspect' : 'text-ink-3';
+  const ink = fault === null ? textInk : 'font-semibold text-fault';
 
   return (
     <span
       className={classes('mx-px flex items-center gap-1 border-t border-line-1 py-1.5 pr-1 pl-[11px] text-2xs', ink)}
     >
-      {usesInbox && !place.isWarning && <Icon of={Inbox} size={11} className="shrink-0" />}
-      <span className="truncate">{fault === null ? place.text : `inbox: ${fault}`}</span>
+      {usesInbox && !isWarning && <Icon of={Inbox} size={11} className="shrink-0" />}
+      <span className="truncate">{fault === null ? text : `inbox: ${fault}`}</span>
     </span>
   );
 }

@@ -6,7 +6,7 @@ import { dragAcross, dragAlong, dragMember, type Drag, type DragTargets } from '
 
 /** The drag that is under way, and the ways to begin one. Positions are in page coordinates. */
 export interface MapDrag {
-  readonly drag: Drag | null;
+  readonly active: Drag | null;
   /** Begins a stroke across the links, unless the press is on a member, a link's handle or a button. */
   readonly onGroundPress: (event: ReactPointerEvent) => void;
   readonly beginAlong: (link: LinkFacts, x: number, y: number) => void;
@@ -29,7 +29,7 @@ type DragRule = (targets: DragTargets, from: Point, to: Point) => Drag | null;
 type DragEnd = 'dropped' | 'cancelled';
 
 export function useMapDrag(options: DragOptions): MapDrag {
-  const [drag, setDrag] = useState<Drag | null>(null);
+  const [active, setActive] = useState<Drag | null>(null);
   const hasMoved = useRef(false);
 
   // The map may change during a drag, so the listeners read the latest options.
@@ -50,12 +50,12 @@ export function useMapDrag(options: DragOptions): MapDrag {
       const { targets, toMap } = latest.current;
       reached = rule(targets, from, toMap(event.clientX, event.clientY));
       if (reached !== null) hasMoved.current = true;
-      setDrag(reached);
+      setActive(reached);
     };
 
     const onEnd = (how: DragEnd): void => {
       stopListening.current?.();
-      setDrag(null);
+      setActive(null);
       if (how === 'dropped' && reached !== null) latest.current.onDrop(reached);
     };
 
@@ -63,7 +63,7 @@ export function useMapDrag(options: DragOptions): MapDrag {
   };
 
   return {
-    drag,
+    active,
     onGroundPress: (event) => {
       if (isOnGround(event)) begin(event.clientX, event.clientY, dragAcross);
     },

@@ -14,7 +14,7 @@ interface FocusOptions {
   /** The links that are drawn. */
   readonly links: readonly LinkFacts[];
   readonly stage: RefObject<HTMLElement | null>;
-  readonly onMenu: MapMenu['openMenu'];
+  readonly onMenu: MapMenu['openFromKeyboard'];
 }
 
 export interface MapFocus {
@@ -24,8 +24,8 @@ export interface MapFocus {
    */
   readonly isTabStop: (key: string) => boolean;
   /** Notes which item has the focus. A key is `member:NAME` or `link:KEY`. */
-  readonly setKey: (key: string) => void;
-  readonly onKey: (event: KeyboardEvent) => void;
+  readonly noteFocus: (key: string) => void;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
 /** A member or a link that can have the focus. Its key is `member:NAME` or `link:KEY`. */
@@ -34,7 +34,9 @@ interface FocusItem extends Point {
   readonly selection: MapItem;
 }
 
-const menuKeys = ['f', 'F', 'ContextMenu'];
+const memberKey = (name: string): string => `member:${name}`;
+
+const menuShortcuts = ['f', 'F', 'ContextMenu'];
 
 const arrows: Readonly<Record<string, Point>> = {
   ArrowLeft: { x: -1, y: 0 },
@@ -44,20 +46,13 @@ const arrows: Readonly<Record<string, Point>> = {
 };
 
 export function useMapFocus({ model, links, stage, onMenu }: FocusOptions): MapFocus {
-  const [lastFocused, setKey] = useState<string | null>(null);
-  const selected = useSession(({ selection }) => selectionKey(selection));
-  const [lastSelected, setLastSelected] = useState<string | null>(null);
-
-  // A member selected elsewhere, such as in the sidebar, becomes the tab stop.
-  if (selected !== lastSelected) {
-    setLastSelected(selected);
-    if (selected !== null) setKey(selected);
-  }
+  const [lastFocused, noteFocus] = useState<string | null>(null);
+  useFocusOnSelection(noteFocus);
 
   const items = useMemo(() => focusItems(model, links), [model, links]);
   const stops = useMemo(() => tabStops(items, model, lastFocused), [items, model, lastFocused]);
 
-  const onKey = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Escape') {
       select({ kind: 'cluster' });
       return;
@@ -79,7 +74,7 @@ export function useMapFocus({ model, links, stage, onMenu }: FocusOptions): MapF
       openDetails(item.selection);
     } else if (event.key === ' ') {
       select(item.selection);
-    } else if (menuKeys.includes(event.key)) {
+    } else if (menuShortcuts.includes(event.key)) {
       const box = focused.getBoundingClientRect();
       onMenu(item.selection, { x: box.left + box.width / 2, y: box.top + box.height / 2 }, focused);
     } else {
@@ -89,18 +84,28 @@ export function useMapFocus({ model, links, stage, onMenu }: FocusOptions): MapF
     event.preventDefault();
   };
 
-  return { isTabStop: (key) => stops.includes(key), setKey, onKey };
+  return { isTabStop: (key) => stops.includes(key), noteFocus, onKeyDown };
+}
+
+/** An item that is selected elsewhere, such as in the sidebar, counts as focused, and so becomes the tab stop. */
+function useFocusOnSelection(noteFocus: (key: string) => void): void {
+  const selected = useSession(({ selection }) => selectionKey(selection));
+  const [previous, setPrevious] = useState<string | null>(null);
+  if (selected === previous) return;
+
+  setPrevious(selected);
+  if (selected !== null) noteFocus(selected);
 }
 
 function selectionKey(selection: Selection): string | null {
-  if (selection.kind === 'member') return `member:${selection.name}`;
+  if (selection.kind === 'member') return memberKey(selection.name);
   return selection.kind === 'link' ? `link:${linkKey(selection.a, selection.b)}` : null;
 }
 
 function focusItems({ members, spots, places, middleOf }: MapModel, links: readonly LinkFacts[]): readonly FocusItem[] {
   return [
     ...members.map((member) => ({
-      key: `member:${member.name}`,
+      key: memberKey(member.name),
       selection: { kind: 'member', name: member.name } as const,
       ...(spots.get(member.name) ?? places.center),
     })),
@@ -120,14 +125,14 @@ function tabStops(items: readonly FocusItem[], { places }: MapModel, lastFocused
   const current = items.find((item) => item.key === lastFocused) ?? items[0];
   if (current === undefined) return [];
 
-  const otherSides = places.areas.filter(({ side }) => !side.some((name) => `member:${name}` === current.key));
+  const otherSides = places.areas.filter(({ side }) => !side.some((name) => memberKey(name) === current.key));
   const firstMembers = otherSides.flatMap(({ side }) => side.slice(0, 1));
-  return [current.key, ...firstMembers.map((name) => `member:${name}`)];
+  return [current.key, ...firstMembers.map(memberKey)];
 }
 
 function elementKey({ dataset }: SVGElement): string {
   const { member, link = '' } = dataset;
-  return member === undefined ? `link:${link}` : `member:${member}`;
+  return member === undefined ? `link:${link}` : memberKey(member);
 }
 
 function findElement(stage: HTMLElement | null, key: string): SVGElement | null {

@@ -1,24 +1,24 @@
 /** Gathers all that the map draws from the lab’s state, and lays it out. */
 import { use, useMemo } from 'react';
-import { areOriginals } from '../../../../electron/contract/originals.ts';
 import type { ListedReceivers } from '../../../../member/api/receivers.ts';
-import { useIsLab, useMemberNames, useWorld } from '../../../shared/app/lab-context.tsx';
+import { useIsLab, useWorld } from '../../../shared/app/lab-context.tsx';
 import { useSession } from '../../../shared/app/session.ts';
-import { noScene, useTopicScene } from '../../../shared/map/use-topic-scene.ts';
+import { useTopicScene } from '../../../shared/map/use-topic-scene.ts';
 import { deliveryRoutes, signPlace, topicLines, type DeliveryRoute } from '../../../state/layout/delivery-routes.ts';
 import { midpoint, type Point, type Spot } from '../../../state/layout/map-geometry.ts';
-import { placeMap, placeMemberCard, type MapPlaces } from '../../../state/layout/map-places.ts';
+import { placeMap, type MapPlaces } from '../../../state/layout/map-places.ts';
 import { mapGroups, type Group } from '../../../state/layout/split-places.ts';
 import type { Owner, TopicScene } from '../../../state/selectors/deliveries.ts';
-import { allLinks, type LinkFacts } from '../../../state/selectors/links.ts';
-import { allMembers, type MemberFacts } from '../../../state/selectors/members.ts';
+import type { LinkFacts } from '../../../state/selectors/links.ts';
+import type { MemberFacts } from '../../../state/selectors/members.ts';
 import { clusterSides } from '../../../state/selectors/sides.ts';
 import { ranksOf, shownTopic, type Ranks } from '../../../state/selectors/topics.ts';
 import type { Size } from '../../../ui/use-size.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import { sceneWithout, useShownOutlook } from '../failover/shown-outlook.ts';
 import { bypassesInbox, drawnReceivers, placeText, ShownReceivers } from '../shown-receivers.ts';
-import { useTopic } from '../topic-choice.tsx';
+import { useTopic } from '../use-topic.ts';
+import { useMembersAndLinks } from './use-members-and-links.ts';
 
 /** Everything the map draws, recomputed once each time the lab's state changes. */
 export interface MapModel {
@@ -30,8 +30,9 @@ export interface MapModel {
   readonly ranks: Ranks;
   /** What the topic's owners are doing. */
   readonly scene: TopicScene;
-  /** The layout, and in `spots` each member's position by its name. */
+  /** The layout of the whole map. */
   readonly places: MapPlaces;
+  /** Each member's position, by its name. */
   readonly spots: ReadonlyMap<string, Spot>;
   readonly routes: readonly DeliveryRoute[];
   readonly ownerOf: (name: string) => Owner | undefined;
@@ -109,68 +110,19 @@ function lookups(
   return { spots, ownerOf, isSender, middleOf };
 }
 
-/** The members and their links, without a topic. */
-export function useMemberCardModel({ width, height }: Size): MapModel {
-  const { members, links, isLost } = useMembersAndLinks();
-  const names = useMemberNames();
-  const places = useMemo(() => placeMemberCard(names, { width, height }), [names, width, height]);
-  const { spots, center } = places;
-
-  return {
-    members,
-    links,
-    isLost,
-    places,
-    spots,
-    topic: null,
-    receivers: null,
-    ranks: {},
-    scene: noScene,
-    routes: [],
-    ownerOf: () => undefined,
-    isSender: () => false,
-    middleOf: ({ a, b }) => midpoint(spots.get(a) ?? center, spots.get(b) ?? center),
-  };
-}
-
-function useMembersAndLinks(): Pick<MapModel, 'members' | 'links' | 'isLost'> {
-  const host = useWorld((world) => world.host);
-  const facts = useWorld((world) => world.facts);
-  const members = useMemo(() => (host === null ? [] : allMembers(host)), [host]);
-  const isLost = useWorld((world) => world.connection === 'lost');
-
-  const links = useMemo(() => {
-    // Servers without a member list may not know about each other, so they get no links.
-    const lacksMemberList = host?.connection?.lacks.includes('members') === true;
-    if (host === null || areOriginals(host) || lacksMemberList) return [];
-
-    const lastKnown = allLinks(host, facts);
-    return isLost ? lastKnown.map(withUnknownState) : lastKnown;
-  }, [host, facts, isLost]);
-
-  return { members, links, isLost };
-}
-
-function withUnknownState(link: LinkFacts): LinkFacts {
-  const idle = { state: 'down', fault: null, isUnanswered: false } as const;
-  const there = { ...link.there, ...idle };
-  const back = { ...link.back, ...idle };
-  return { ...link, there, back, sign: null, label: null, words: 'state unknown', hasFault: false };
-}
-
 function withSilentOwners(scene: TopicScene): TopicScene {
   const owners = scene.owners.map((owner): Owner => ({ ...owner, role: 'silent', wait: null, tookOver: null }));
   return { ...scene, owners, arrival: null, inlineSenders: [] };
 }
 
-/** The receivers' card is so much higher with its last line. */
-const footPx = 28;
+/** The height of the line at the foot of the receivers' card, which says where the alerts end up. */
+const cardFootPx = 28;
 
 /** Returns the same object until a member joins, leaves or changes sides, to avoid unnecessary re-renders. */
-function usePlaces(groups: readonly Group[], { width, height }: Size, hasFoot: boolean): MapPlaces {
+function usePlaces(groups: readonly Group[], { width, height }: Size, hasCardFoot: boolean): MapPlaces {
   const stableGroups = useStable(groups);
   return useMemo(() => {
     const places = placeMap(stableGroups, { width, height });
-    return hasFoot ? { ...places, card: { ...places.card, height: places.card.height + footPx } } : places;
-  }, [stableGroups, width, height, hasFoot]);
+    return hasCardFoot ? { ...places, card: { ...places.card, height: places.card.height + cardFootPx } } : places;
+  }, [stableGroups, width, height, hasCardFoot]);
 }

@@ -6,7 +6,7 @@ import type { MapModel } from './use-map-model.ts';
 
 interface ShownLinks {
   readonly links: readonly LinkFacts[];
-  /** The member that is hovered or selected. */
+  /** The hovered member, or else the selected one. While a link is hovered, it is that link's key instead. */
   readonly highlighted: string | null;
   readonly isSelected: (link: LinkFacts) => boolean;
 }
@@ -27,13 +27,13 @@ export function useShownLinks({ members, links, places }: MapModel, hovered: str
 
   // Only some layouts have room to draw the links. In a split cluster, links would overlap the areas drawn around the
   // groups of members. In the row layout, a link would pass behind the members between its two ends.
-  const hasRoom = places.kind === 'triangle' || places.kind === 'column' || places.kind === 'circle';
-  if (!hasRoom) return { links: links.filter(isSelected), highlighted, isSelected };
+  const hasRoomForLinks = places.kind === 'triangle' || places.kind === 'column' || places.kind === 'circle';
+  if (!hasRoomForLinks) return { links: links.filter(isSelected), highlighted, isSelected };
   if (members.length <= 3) return { links, highlighted, isSelected };
 
   const isHovered = (link: LinkFacts): boolean => `link:${link.key}` === hovered;
   const shownLinks = links.filter(
-    (link) => hasTrouble(link) || isSelected(link) || isHovered(link) || isLiveLinkOf(highlighted, link),
+    (link) => hasTrouble(link) || isSelected(link) || isHovered(link) || isProbedLinkOf(highlighted, link),
   );
   return { links: shownLinks, highlighted, isSelected };
 }
@@ -43,6 +43,6 @@ function hasTrouble({ hasFault, there, back }: LinkFacts): boolean {
 }
 
 /** Whether the link ends at this member, and is probed in at least one direction. */
-function isLiveLinkOf(member: string | null, { a, b, there, back }: LinkFacts): boolean {
+function isProbedLinkOf(member: string | null, { a, b, there, back }: LinkFacts): boolean {
   return (a === member || b === member) && (there.state !== 'down' || back.state !== 'down');
 }

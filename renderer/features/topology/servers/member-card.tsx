@@ -18,8 +18,8 @@ import { MapMembers } from '../map/map-members.tsx';
 import type { MapMenu } from '../map/map-menu.tsx';
 import { pageToMap, useFaultDrag } from '../map/use-fault-drag.ts';
 import { useMapFocus } from '../map/use-map-focus.ts';
-import { useMemberCardModel } from '../map/use-map-model.ts';
 import { useShownLinks } from '../map/use-shown-links.ts';
+import { useMemberCardModel } from './use-member-card-model.ts';
 
 const headPx = 40;
 
@@ -31,7 +31,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
 
   const [hovered, setHovered] = useState<string | null>(null);
   const { links, highlighted, isSelected } = useShownLinks(model, hovered);
-  const focus = useMapFocus({ model, links, stage, onMenu: menu.openMenu });
+  const focus = useMapFocus({ model, links, stage, onMenu: menu.openFromKeyboard });
   const drag = useFaultDrag(model, (x, y) => pageToMap(stage.current, mapSize, x, y));
   const isGossipShown = useSession((state) => state.isGossipShown);
 
@@ -57,7 +57,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
         ref={stage}
         role="application"
         aria-label="Cluster map"
-        onKeyDown={focus.onKey}
+        onKeyDown={focus.onKeyDown}
         className="relative select-none"
       >
         <svg {...mapSize} className="overflow-visible">
@@ -71,11 +71,11 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
             isSelected={isSelected}
             isTabStop={focus.isTabStop}
             onHover={setHovered}
-            onMenu={menu.openAt}
+            onMenu={menu.openAtPointer}
             onChoose={({ a, b }) => select({ kind: 'link', a, b })}
-            onFocusKey={focus.setKey}
+            onFocusKey={focus.noteFocus}
           />
-          <MapMembers model={model} drag={drag} focus={focus} onHover={setHovered} onMenu={menu.openAt} />
+          <MapMembers model={model} drag={drag} focus={focus} onHover={setHovered} onMenu={menu.openAtPointer} />
         </svg>
         {isGossipShown && model.links.length > 0 && <Pulses model={model} links={links} size={mapSize} />}
         {members.map((member) => (

@@ -40,26 +40,32 @@ export function overviewTask(task: ListedTask, wiring: Wiring): OverviewTask {
   };
 }
 
+/** The tasks whose data has stopped, or that an outage cuts off. The list `isPartial` if the members name only some. */
+function tasksWithoutData({ roots, problems }: Pick<Verdict, 'roots' | 'problems'>): ReturnType<typeof affectedTasks> {
+  const stoppedData = problems.filter(isTrouble).filter(({ code }) => stoppedDataCodes.has(code));
+  const outageEffects = roots.flatMap(starvedBy);
+  return affectedTasks([...stoppedData, ...outageEffects]);
+}
+
 /** One entry for each database that a task reads, with the troubled ones first. */
 export function databaseEntries(
   tasks: readonly OverviewTask[],
-  { roots, problems }: Pick<Verdict, 'roots' | 'problems'>,
+  verdict: Pick<Verdict, 'roots' | 'problems'>,
 ): readonly OverviewEntry[] {
-  const troubles = problems.filter(isTrouble);
+  const starved = tasksWithoutData(verdict);
 
-  // The tasks without data. The list `isPartial` if the members have named only some of them.
-  const stoppedData = troubles.filter(({ code }) => stoppedDataCodes.has(code));
-  const outageEffects = roots.flatMap(starvedBy);
-  const starved = affectedTasks([...stoppedData, ...outageEffects]);
-
-  const badlySubscribed = troubles
+  const badlySubscribed = verdict.problems
+    .filter(isTrouble)
     .filter(({ code }) => code.startsWith('subscription-'))
     .flatMap(({ subjects }) => subjects);
 
   const entries = tasksBy(tasks, 'databases').map(([name, taskIds]) => {
     const ids = starved.ids.filter((id) => taskIds.has(id));
-    const isPartial = starved.isPartial && ids.length < taskIds.size;
-    if (ids.length > 0) return { name, trouble: 'No data', detail: `for ${taskCountText({ ids, isPartial })}` };
+    if (ids.length > 0) {
+      // Even a partial list gives the exact count if it has all of this database's tasks.
+      const isPartial = starved.isPartial && ids.length < taskIds.size;
+      return { name, trouble: 'No data', detail: `for ${taskCountText({ ids, isPartial })}` };
+    }
 
     if (badlySubscribed.includes(name)) return { name, trouble: 'Subscription problem', detail: '' };
     return { name, trouble: '', detail: counted(taskIds.size, 'task') };
@@ -76,11 +82,13 @@ export function receiverEntries(
   tasks: readonly OverviewTask[],
   troubles: ReadonlyMap<string, string>,
 ): readonly OverviewEntry[] {
-  const taskIds = new Map(tasksBy(tasks, 'services'));
+  const taskIdsByKind = new Map(tasksBy(tasks, 'services'));
   const isPartial = tasks.some(({ isUnread }) => isUnread);
 
-  const entries = Array.from(new Set([...taskIds.keys(), ...troubles.keys()]), (name) => {
-    const ids = [...(taskIds.get(name) ?? [])];
+  const kinds = new Set([...taskIdsByKind.keys(), ...troubles.keys()]);
+
+  const entries = Array.from(kinds, (name) => {
+    const ids = [...(taskIdsByKind.get(name) ?? [])];
     const trouble = troubles.get(name) ?? '';
     const showsCount = ids.length > 0 && trouble === '';
     return { name, trouble, detail: showsCount ? taskCountText({ ids, isPartial }) : '' };

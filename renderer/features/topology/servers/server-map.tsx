@@ -11,11 +11,14 @@ import { MemberCard } from './member-card.tsx';
 import { DataColumn, ReceiverColumn, useFolded, type ColumnProps } from './overview-columns.tsx';
 import { useOverview } from './use-overview.ts';
 
+/** The rows of a long column shrink from their usual height to their least. Beyond that, the map grows. */
 const rowPx = { leastForData: 48, leastForReceivers: 56, usual: 68 };
-const usualHeight = 336;
+const cardHeight = 336;
 
 /** The room that the map needs beside the members' card, and above and below it. */
 const margins = { width: 470, height: 84 };
+
+/** The map fits itself only down to `leastFitted`, and then scrolls. The user may zoom out further. */
 const zoomLimits = { least: 0.4, leastFitted: 0.75, most: 3 };
 
 export default function ServerMap({ size }: { readonly size: Size }): ReactElement {
@@ -30,20 +33,22 @@ export default function ServerMap({ size }: { readonly size: Size }): ReactEleme
 
   const cardWidth = memberCount > 3 ? 300 : 232;
 
-  const height = Math.max(
-    usualHeight,
+  const mapHeight = Math.max(
+    cardHeight,
     rowPx.leastForData * (dataColumn.rowCount + outages.length),
     rowPx.leastForReceivers * receiverColumn.rowCount,
   );
 
-  const fit = Math.min(1, size.width / (cardWidth + margins.width), size.height / (height + margins.height));
-  const zoom = chosenZoom ?? Math.max(zoomLimits.leastFitted, fit);
+  const fittingZoom = Math.min(1, size.width / (cardWidth + margins.width), size.height / (mapHeight + margins.height));
+  const zoom = chosenZoom ?? Math.max(zoomLimits.leastFitted, fittingZoom);
   const zoomBy = (factor: number): void =>
     setZoom(Math.min(zoomLimits.most, Math.max(zoomLimits.least, zoom * factor)));
 
   const columns = `minmax(180px,230px) minmax(48px,110px) ${cardWidth}px minmax(40px,100px) minmax(140px,190px)`;
-  const dataHeight = Math.min(height, rowPx.usual * (Math.max(1, dataColumn.rowCount) + outages.length));
-  const receiversHeight = Math.min(height, rowPx.usual * Math.max(1, receiverColumn.rowCount));
+
+  // An empty column keeps one row, for its `emptyText`.
+  const dataHeight = Math.min(mapHeight, rowPx.usual * (Math.max(1, dataColumn.rowCount) + outages.length));
+  const receiversHeight = Math.min(mapHeight, rowPx.usual * Math.max(1, receiverColumn.rowCount));
 
   return (
     <div
@@ -60,7 +65,7 @@ export default function ServerMap({ size }: { readonly size: Size }): ReactEleme
           </Titled>
           <FeedLine isBroken={outages.length > 0} />
           <Titled title={areOriginals ? 'Servers' : 'Members'}>
-            <MemberCard size={{ width: cardWidth, height: usualHeight }} menu={menu} />
+            <MemberCard size={{ width: cardWidth, height: cardHeight }} menu={menu} />
           </Titled>
           <ReceiverLines column={receiverColumn} height={receiversHeight} />
           <Titled title="Receivers">
@@ -71,7 +76,7 @@ export default function ServerMap({ size }: { readonly size: Size }): ReactEleme
       <OutlookBanner topic={null} />
       {!areOriginals && <MapLegend isCircle={false} hasLinks={false} />}
       <ZoomButtons onZoom={zoomBy} onFit={() => setZoom(null)} />
-      {menu.menu}
+      {menu.element}
     </div>
   );
 }
@@ -100,6 +105,7 @@ function FeedLine({ isBroken }: { readonly isBroken: boolean }): ReactElement {
   );
 }
 
+/** A curve from the members' card to the middle of each row. The picture is a unit square, stretched to fit. */
 function ReceiverLines({ column: { entries, rowCount }, height }: Omit<ColumnProps, 'emptyText'>): ReactElement {
   return (
     <svg aria-hidden="true" viewBox="0 0 1 1" preserveAspectRatio="none" width="100%" height={height}>

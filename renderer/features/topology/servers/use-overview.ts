@@ -26,12 +26,13 @@ export function useOverview(): Overview {
   const verdict = useVerdict((shown) => shown);
   const receivers = use(ShownReceivers)?.receivers ?? [];
 
-  // The app's survey of an original or an older member has the tasks already. Otherwise they are read from one
-  // member, the `source`. With a null source, nothing is read, and `catalog` stays null.
-  const member = useLastAnswering();
-  const source = areOriginals || surveys.length > 0 ? null : member;
-  const { value: catalog, error } = useSlowCatalog(source);
-  const handlers = useAllHandlers(source);
+  // The app surveys originals and older members, which gives it their tasks. Only otherwise are the tasks and handlers
+  // read here. Nothing is read from a null member, and `catalog` then stays null.
+  const respondingMember = useLastAnswering();
+  const isSurveyed = areOriginals || surveys.length > 0;
+  const memberToRead = isSurveyed ? null : respondingMember;
+  const { value: catalog, error } = useSlowCatalog(memberToRead);
+  const handlers = useAllHandlers(memberToRead);
 
   const tasks = useMemo((): readonly OverviewTask[] => {
     if (catalog === null) return surveys.flatMap((survey) => survey.tasks).filter(isEnabled);
@@ -76,10 +77,13 @@ function troublesByKind(
     if (!usable) troubles.set(kind, 'Can’t send');
   }
 
-  // The worst problem comes last, so that its label stays.
   const byTopic = new Map(handlers);
 
-  for (const { topic, handler, label } of handlerProblems(problems).toReversed()) {
+  // A later label replaces an earlier one, so the worst problem of each kind must come last.
+  const worstLast = handlerProblems(problems).toReversed();
+
+  for (const { topic, handler, label } of worstLast) {
+    // The handler's kind comes from its definition if that has been read, and otherwise from the list of receivers.
     const defined = byTopic.get(topic)?.find(({ id }) => id === handler);
     const receiver = defined ?? receivers.find((other) => other.topic === topic && other.handler === handler);
 
