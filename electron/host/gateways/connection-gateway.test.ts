@@ -86,6 +86,14 @@ const change = {
 };
 
 describe('a connection', () => {
+  it("fails a page's read at once while it is lost, so that the page shows its last readings", async () => {
+    const hanging = { ...realNetwork, connect: () => Promise.reject(new Error('timed out')) };
+    const { ask } = await page({}, hanging, 'unreachable');
+
+    const answer = await ask('api.read', { member: '127.0.0.1', path: '/tasks' });
+    expect(answer).toMatchObject({ ok: false, error: { code: 'unreachable' } });
+  });
+
   it('refuses every call that changes something while it is read-only, also one sent by hand', async () => {
     const { ask } = await page({});
     const changing = Object.entries(requests).filter(([name, { changes }]) => changes && !name.startsWith('terminal.'));

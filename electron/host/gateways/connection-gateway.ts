@@ -326,7 +326,8 @@ export class ConnectionGateway implements WireServer {
     };
     const record = unfinishedFile(() => unfinishedFileOf(dirname(changesFile), settings.name), onTrouble);
 
-    return { ...api, ...ruleCalls({ state: () => this.store.state, api, record }) };
+    const changes = ruleCalls({ state: () => this.store.state, api, record });
+    return { ...api, 'api.read': (order) => this.readUnlessLost(order), ...changes };
   }
 
   /** A cancelled comparison is incomplete, so its result is never returned. */
@@ -393,6 +394,19 @@ export class ConnectionGateway implements WireServer {
     const budget = this.budgets.get(member) ?? new ReadBudget();
     this.budgets.set(member, budget);
     return budget;
+  }
+
+  /** A page shows its last readings once a read has failed. Members that hang would make each one wait for its time limit. */
+  private async readUnlessLost(order: RequestInput<'api.read'>): Promise<RequestOutput<'api.read'>> {
+    const { member } = order;
+    await this.cluster?.untilProbed(member);
+
+    const hasRoute = Boolean(this.cluster?.endpoint(member));
+    const isLost = this.store.state.members.every(({ process }) => process === 'unreachable');
+    if (hasRoute && isLost)
+      throw new HostFailure('unreachable', memberState(this, member)?.reason ?? `${member} is not responding`);
+
+    return this.read(order);
   }
 
   private async read({ member, path, isRoutine }: RequestInput<'api.read'>): Promise<RequestOutput<'api.read'>> {
