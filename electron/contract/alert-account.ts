@@ -267,10 +267,19 @@ function sendsOf(
 
 /** One request may settle several records. So if the inbox has got any of them, only those count. */
 export function timesSent(twins: readonly AlertRecord[]): number {
+  if (twins.length > 1 && twins.some(({ outcome }) => outcome === 'partial')) return mostPerHandler(twins);
+
   const arrived = twins.filter(({ deliveries }) => deliveries.length > 0);
   const reported = twins.filter(({ steps }) => steps.some(({ did }) => did === 'attempted'));
   const sent = [arrived, reported].find(({ length }) => length > 0);
   return sent === undefined ? Math.max(...twins.map(timesOf)) : sent.reduce((sum, twin) => sum + timesOf(twin), 0);
+}
+
+/** If some handlers have given a record up, its twin may have gone only to those. */
+function mostPerHandler(twins: readonly AlertRecord[]): number {
+  const sends = twins.flatMap(handlerResults).flatMap(({ handler, acceptedBy }) => acceptedBy.map(() => handler));
+  const counts = sends.map((handler) => sends.filter((other) => other === handler).length);
+  return Math.max(...counts, ...twins.map(timesOf));
 }
 
 function takerOf({ members }: HostState, twins: readonly AlertRecord[], senders: readonly string[]): string | null {

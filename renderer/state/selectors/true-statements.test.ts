@@ -276,13 +276,13 @@ test('an inbox that was emptied shows only what has arrived since', () => {
 });
 
 test.for([
-  ['pager', 'delivered'],
-  ['chat', 'partial'],
-])('an event that the pager has refused, and that %s has got again, counts as %s', ([handler, fate]) => {
+  ['pager', 'delivered', 1],
+  ['chat', 'partial', 2],
+])('an event that the pager has refused, and that %s has got again, is %s %i times', ([handler, fate, times]) => {
   const accepted = (name, at) => aStep('attempted', two, at, { note: `${name}: POST /t/cpu-alerts, 200 in 21 ms` });
   const refusal = aStep('gave-up', two, 20, { note: 'pager: post, 400', reason: 'refused' });
   const first = anAlert({ outcome: 'partial', steps: [accepted('chat', 10), refusal, aStep('handled', two, 20)] });
   const again = anAlert({ key: 'key-2', outcome: 'once', steps: [accepted(handler, 90), aStep('handled', two, 90)] });
 
-  expect(eventAccounts(aHost({ alerts: [again, first] })).map((account) => account.fate)).toEqual([fate]);
+  expect(eventAccounts(aHost({ alerts: [again, first] }))).toMatchObject([{ fate, times }]);
 });
