@@ -141,10 +141,14 @@ function judgeSilentMember(
     });
   }
 
+  const remedy =
+    suspicions.length === 0
+      ? 'Start it. If it runs, check its certificate, the login, and the route from this computer.'
+      : 'Start it, or remove it with kapacitorctl member remove.';
   return problem('member-down', 'at-risk', downText(name, suspicions), {
     members: [name],
     since: earliest(suspicions.map(({ since }) => since)) ?? seenAt,
-    remedy: 'Start it, or remove it with kapacitorctl member remove.',
+    remedy,
   });
 }
 
