@@ -42,7 +42,8 @@ export function useOverview(): Overview {
     return enabled.map((task) => overviewTask(task, wiring));
   }, [catalog, surveys, handlers]);
 
-  const isRead = catalog !== null || surveys.length > 0;
+  const hasAllHandlers = handlers.every(([, ofTopic]) => ofTopic !== null);
+  const isRead = surveys.length > 0 || (catalog !== null && hasAllHandlers);
   const unreadText = error === null ? 'Not read yet' : 'The tasks can’t be read.';
 
   return {
