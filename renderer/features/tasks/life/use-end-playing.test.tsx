@@ -47,6 +47,7 @@ async function playingLab({ script = scriptOf(rule), twinOn = [] } = {}) {
     fireEvent.click(screen.getByLabelText('Rename'));
     fireEvent.change(screen.getByLabelText('New name'), { target: { value: 'yours' } });
     await press('Rename');
+    await pass(1_000);
     expect(screen.getByText('mine is now yours.')).toBeTruthy();
   };
   const playing = () => ({
