@@ -99,16 +99,14 @@ async function prepareProject(
   if (!read.ok) return read;
 
   const { version, environments } = read.value;
-  // The command keeps the behaviour that it had for projects of version 1.
-  const isOldRollout = isCommand && version === 1;
-
   const isClusterOfSeveral = source.isCluster && reached.length > 1;
   const check = await fetchCheckTarget(isClusterOfSeveral, reached);
   if (!check.ok) return check;
 
-  // An untrusted folder must not read this computer's variables.
-  const variables = isTrusted ? process.env : {};
-  const request = isOldRollout ? { isFlat } : { variables, leavesUnset: true };
+  // For a project of version 1, the command keeps its earlier behaviour: it fills in no variables, and in a pipe
+  // (`isFlat`) it leaves out subfolders. Otherwise, only a trusted folder may read this computer's variables.
+  const isOldRollout = isCommand && version === 1;
+  const request = isOldRollout ? { isFlat } : { variables: isTrusted ? process.env : {}, leavesUnset: true };
   const files = await readPlanSource({ dir, environment, prunes }, { ...request, check: check.value }, programs);
 
   // A command fails on a broken project. The window shows the problem in place of the changes.
@@ -234,7 +232,7 @@ async function readAnyMember(plan: Plan, name: string, work: LongWork | undefine
 /**
  * Leaves out two kinds of definitions that belong to the lab and must not be rolled out. The first is samples that were
  * not copied from the cluster. The second is definitions that merely share a name with one in the cluster, unless the
- * user has edited them since the last copy.
+ * user has edited them since the last copy. A copied handler that the lab itself has changed counts as it was copied.
  */
 export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
   const kept = flattenDefinitions(lab).flatMap((definition) => {

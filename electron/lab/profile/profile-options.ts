@@ -31,9 +31,12 @@ const harmless = [
   /^(default-retention-policy|logging\.level|http\.log-enabled|task\.snapshot-interval)$/,
 ];
 
+/** Such as `hostname`, `alert.redundancy` or `slack.0.channel`. */
+const optionPath = /^[a-z\d-]+(\.\d+)?(\.[a-z_-]+)?$/;
+
 /** Null if a profile may not set this option. */
 function portableField(path: string): Field<unknown> | null {
-  const option = /^[a-z\d-]+(\.\d+)?(\.[a-z_-]+)?$/.test(path) ? optionAt(path) : undefined;
+  const option = optionPath.test(path) ? optionAt(path) : undefined;
   if (option === undefined || option.field.secret) return null;
 
   const isPortable = isAlertService(option.section)
@@ -59,15 +62,23 @@ export function changedOptions(
       continue;
     }
 
-    const parsed = toml.parse(`value = ${text}`)['value'];
-    const value = valueWithoutSecrets(key, parsed, (secret) => {
-      const losesSomething = secret.by === 'name' || withPlaceholder(secret) !== secret.text;
-      if (losesSomething) leftOut.push(path);
-      return withPlaceholder(secret);
-    });
+    const { value, lostSecrets } = withPlaceholders(key, toml.parse(`value = ${text}`)['value']);
     options[path] = z.json().parse(value);
+    leftOut.push(...lostSecrets.map(() => path));
   }
   return { options, leftOut };
+}
+
+function withPlaceholders(key: string, original: unknown) {
+  const secrets: Parameters<typeof withPlaceholder>[0][] = [];
+  const value = valueWithoutSecrets(key, original, (secret) => {
+    secrets.push(secret);
+    return withPlaceholder(secret);
+  });
+
+  // A value that is secret because of its option's name is always lost. Any other may be a placeholder already.
+  const lostSecrets = secrets.filter((secret) => secret.by === 'name' || withPlaceholder(secret) !== secret.text);
+  return { value, lostSecrets };
 }
 
 function optionsToSave(values: ExplainedValues, ofNewLab: ExplainedValues) {
@@ -76,19 +87,21 @@ function optionsToSave(values: ExplainedValues, ofNewLab: ExplainedValues) {
     if (option === undefined) return [];
 
     const memberDefault = tomlValue(option.field, option.field.default);
-    const isChanged = text !== (ofNewLab[path]?.text ?? memberDefault);
-    return [{ ...option, path, text, isChanged, isDefault: text === memberDefault }];
+    const differsFromNewLab = text !== (ofNewLab[path]?.text ?? memberDefault);
+    return [{ ...option, path, text, differsFromNewLab, differsFromMember: text !== memberDefault }];
   });
 
-  const changedSections = new Set(described.filter(({ isChanged }) => isChanged).map(({ section }) => section));
+  const changed = described.filter(({ differsFromNewLab }) => differsFromNewLab);
+  const changedSections = new Set(changed.map(({ section }) => section));
 
-  return described.filter(({ section, key, isChanged, isDefault }) => {
+  return described.filter(({ section, key, differsFromNewLab, differsFromMember }) => {
     const isInChangedList = isAlertService(section) && sections[section].repeats && changedSections.has(section);
-    if (!isInChangedList) return isChanged;
+    if (!isInChangedList) return differsFromNewLab;
 
-    // In a profile, a list such as [[slack]] replaces the default one entirely, so all its elements must be saved.
+    // In a profile, a list such as [[slack]] replaces the new lab's entirely. So each element is saved with its name,
+    // and with every option that a member wouldn't give it by default.
     const namesElement = key === sections[section].elementKey;
-    return namesElement || !isDefault;
+    return namesElement || differsFromMember;
   });
 }
 

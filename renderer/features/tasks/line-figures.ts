@@ -9,7 +9,7 @@ import { passedOn, type Pipeline } from './pipeline-figures.ts';
 export function replayFigures({ steps, stop }: RuleView): ReadonlyMap<number, LineNote> {
   const notes = new Map(steps.map((step) => [step.line, stepNote(step)]));
 
-  // A line with several nodes shows the last one's count, unless the points stop there.
+  // A line with several nodes shows the last one's note. The node at which the points stop comes first, and shows even a 0.
   const stopping = steps.find(({ node }) => node === stop?.node);
   if (stopping !== undefined) {
     const { line, title, passed, errors } = stopping;
@@ -22,9 +22,9 @@ export function replayFigures({ steps, stop }: RuleView): ReadonlyMap<number, Li
 function stepNote({ title, received, passed, errors }: ViewStep): LineNote {
   if (received === 0 && passed === 0) return { text: 'nothing in' };
 
-  // An alert node shows even a count of 0.
-  const hasCount = title === 'alert' || passed > 0;
-  return countNote(title, hasCount ? passed : null, errors);
+  // A node that only sends or writes its points passes none on, so a 0 would look like a fault.
+  const isSink = title !== 'alert' && passed === 0;
+  return countNote(title, isSink ? null : passed, errors);
 }
 
 /** From a member's counters. Empty if the script's nodes differ from the running task's, because the counts would mislead. */

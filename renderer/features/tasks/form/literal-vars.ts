@@ -34,15 +34,28 @@ export function literalVars(script: string): readonly LiteralVar[] {
   });
 }
 
-/** The comment above each declaration. One at the very top is about the whole script, if the other vars have none. */
+/** The comment above each declaration. */
 function describeVars(statements: readonly StatementNode[], script: string, text: ScriptText): Map<object, string> {
   const comments = statements.flatMap((statement) => {
     if (statement.kind !== 'declaration' && statement.kind !== 'type-declaration') return [];
-    return { statement, ...commentAbove(script, text.tokenAt(statement.name.position)?.from ?? 0) };
+
+    const { words, isAtTop } = commentAbove(script, text.tokenAt(statement.name.position)?.from ?? 0);
+    return { statement, words, isAtTop };
   });
 
-  const hasHeader = comments.length > 1 && comments.every(({ words, isAtTop }) => words === '' || isAtTop);
-  return new Map(comments.map(({ statement, words, isAtTop }) => [statement, isAtTop && hasHeader ? '' : words]));
+  // A comment at the very top is about the whole script, if the other vars have none.
+  const areOthersDescribed = comments.some(({ words, isAtTop }) => !isAtTop && words !== '');
+  const isTopAboutScript = comments.length > 1 && !areOthersDescribed;
+  const aboutVars = comments.filter(({ isAtTop }) => !(isAtTop && isTopAboutScript));
+  return new Map(aboutVars.map(({ statement, words }) => [statement, words]));
+}
+
+/** The comment lines directly above a declaration. `isAtTop` is true if nothing comes before them. */
+function commentAbove(script: string, offset: number): { readonly words: string; readonly isAtTop: boolean } {
+  const above = script.slice(0, offset).split('\n').slice(0, -1);
+  const start = above.findLastIndex((line) => !line.trimStart().startsWith('//')) + 1;
+  const lines = above.slice(start).map((line) => line.trim().replace(/^\/+\s*/, ''));
+  return { words: lines.join(' '), isAtTop: above.slice(0, start).every((line) => line.trim() === '') };
 }
 
 /** Where a value is written in the script. */
@@ -93,19 +106,13 @@ function readList(nodes: readonly Node[]): Pick<ScriptVar, 'type' | 'value'> | u
   return items.length === nodes.length ? { type: 'list', value: items } : undefined;
 }
 
-/** The comment lines directly above a declaration. */
-function commentAbove(script: string, offset: number): { readonly words: string; readonly isAtTop: boolean } {
-  const above = script.slice(0, offset).split('\n').slice(0, -1);
-  const start = above.findLastIndex((line) => !line.trimStart().startsWith('//')) + 1;
-  const lines = above.slice(start).map((line) => line.trim().replace(/^\/+\s*/, ''));
-  return { words: lines.join(' '), isAtTop: above.slice(0, start).every((line) => line.trim() === '') };
-}
-
 /** Replaces only that literal, and keeps its type. Null if no literal of that type can hold the value. */
 export function withLiteral(script: string, name: string, value: ScriptVar['value']): string | null {
   const old = findVar(script, name);
-  const literal = old && writeLiteral({ type: old.type, value });
-  if (old === undefined || !literal) return null;
+  if (old === undefined) return null;
+
+  const literal = writeLiteral({ type: old.type, value });
+  if (literal === null || literal === '') return null;
 
   // A typed lambda may end its own statement, and begin another. So the var is read back, and must end as expected.
   const changed = script.slice(0, old.from) + literal + script.slice(old.to);

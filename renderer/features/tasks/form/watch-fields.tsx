@@ -14,19 +14,21 @@ export interface RulePartProps {
 
 /** The value of *Only where* for a rule without a filter. Any other value is a filter as JSON. */
 const everything = '';
+/** The last choice in the list of measurements, which switches to a text field. */
+const anotherName = { value: '', name: 'Another name…' };
 
 const sorted = (names: readonly string[]): readonly string[] => [...new Set(names)].toSorted();
 const keyOf = ({ db, rp, name }: KnownMeasurement): string => `${db}.${rp}.${name}`;
 
 export function WatchFields(props: RulePartProps): ReactElement {
   const { rule, set, known } = props;
-  const arrived = measurementOf(rule, known);
+  const measurement = measurementOf(rule, known);
 
-  // A known measurement is chosen from a list, and any other is typed. A half-typed name may happen to be a known one,
-  // so the text field stays while the user types.
+  // A known measurement is chosen from a list, and any other is typed. `isTyping` lasts from the choice of `anotherName`,
+  // which focuses the text field, until that loses the focus. So the field stays if a half-typed name is a known one.
   const [isTyping, setTyping] = useState(false);
-  const isTextField = isTyping || arrived === undefined;
-  const hasUnknownName = arrived === undefined && rule.measurement !== '';
+  const isTextField = isTyping || measurement === undefined;
+  const hasUnknownName = measurement === undefined && rule.measurement !== '';
 
   // Until the user chooses a topic, it follows the measurement, so that a queue's alerts don't end up in cpu-alerts.
   const hasSuggestedTopic = rule.topic === topicFor(rule.measurement);
@@ -36,18 +38,18 @@ export function WatchFields(props: RulePartProps): ReactElement {
   const typeName = (name: string): void => setMeasurement(withTypedMeasurement(rule, name, known));
 
   const chooseByKey = (key: string): void => {
-    const next = known.find((other) => keyOf(other) === key);
-    const isAnotherName = next === undefined;
-    setTyping(isAnotherName);
-    if (isAnotherName) typeName('');
-    else setMeasurement(withMeasurement(rule, next));
+    setTyping(key === anotherName.value);
+
+    const chosen = known.find((other) => keyOf(other) === key);
+    if (chosen === undefined) typeName('');
+    else setMeasurement(withMeasurement(rule, chosen));
   };
 
   const setField = (field: string): void =>
     set({
       ...withField(rule, field),
-      take: takeFor(rule, field, arrived),
-      isCounter: arrived?.counters.includes(field) ?? rule.isCounter,
+      take: takeFor(rule, field, measurement),
+      isCounter: measurement?.counters.includes(field) ?? rule.isCounter,
     });
 
   return (
@@ -64,13 +66,13 @@ export function WatchFields(props: RulePartProps): ReactElement {
       ) : (
         <SelectField
           label="Measurement"
-          value={keyOf(arrived)}
+          value={keyOf(measurement)}
           options={measurementOptions(known)}
           onChange={chooseByKey}
         />
       )}
       {rule.kind !== 'deadman' && (
-        <NameField label="Field" value={rule.field} known={arrived?.fields ?? []} onChange={setField} />
+        <NameField label="Field" value={rule.field} known={measurement?.fields ?? []} onChange={setField} />
       )}
       <TagFields {...props} />
       <PlaceFields {...props} isNeeded={isTyping || hasUnknownName} />
@@ -97,7 +99,7 @@ function measurementOptions(measurements: readonly KnownMeasurement[]): readonly
   });
 
   options.sort((a, b) => a.name.localeCompare(b.name));
-  return [...options, { value: '', name: 'Another name…' }];
+  return [...options, anotherName];
 }
 
 /** The database and the retention policy, which only an unknown measurement needs. Once focused, the fields stay. */
@@ -129,8 +131,8 @@ function PlaceFields({
 }
 
 function TagFields({ rule, set, known }: RulePartProps): ReactElement {
-  const arrived = measurementOf(rule, known);
-  const tags = [...(arrived?.tags ?? [])];
+  const measurement = measurementOf(rule, known);
+  const tags = [...(measurement?.tags ?? [])];
 
   // A tag with one value filters nothing out, so it is offered only if the rule already uses it.
   const filterTags = tags.filter(([tag, values]) => values.length >= 2 || rule.only?.tag === tag);
@@ -145,7 +147,7 @@ function TagFields({ rule, set, known }: RulePartProps): ReactElement {
         options={including([null, ...filters, ...exclusions].map(filterOption), filterOption(rule.only))}
         onChange={(text) => set({ only: text === everything ? null : (JSON.parse(text) as Rule['only']) })}
       />
-      {arrived === undefined || tags.length === 0 ? (
+      {measurement === undefined || tags.length === 0 ? (
         <NamesField
           label="One alert for each"
           placeholder="tags, such as host"
@@ -156,7 +158,7 @@ function TagFields({ rule, set, known }: RulePartProps): ReactElement {
         <SelectField
           label="One alert for each"
           value={JSON.stringify(rule.each)}
-          options={including(groupingsOf(arrived).map(groupingOption), groupingOption(rule.each))}
+          options={including(groupingsOf(measurement).map(groupingOption), groupingOption(rule.each))}
           onChange={(text) => set({ each: JSON.parse(text) as readonly string[] })}
         />
       )}

@@ -26,8 +26,8 @@ export interface ReadHandlers {
   readonly topics: ReadonlyMap<string, TopicReading>;
   /** The kinds of handlers that every task gets. Null if that is unknown. */
   readonly globals: readonly string[] | null;
-  readonly at: number;
-  readonly generation: number;
+  /** When the last round of requests was made, and in which generation. */
+  readonly lastRound: { readonly at: number; readonly generation: number };
 }
 
 /** While nothing changes, one topic is read this often. */
@@ -35,7 +35,7 @@ const turnMs = 10_000;
 /** A reading of this age is outdated, even without a change. */
 const oldestMs = 600_000;
 
-/** The topics of each task on screen. */
+/** The topics of each task on screen. `useSending` adds a task's list while it is shown. */
 export const shownTopics = new Set<readonly string[]>();
 
 export const outdateHandlers = (): void => void currentGeneration++;
@@ -53,9 +53,9 @@ async function fetchHandlers({ get, getAtOnce = get, now }: Reading, before: Rea
   const shown = [...new Set([...shownTopics].flat())];
   const outdated = shown.filter((topic) => isOutdated(topics.get(topic), now));
 
-  const isCurrent = before?.generation === generation;
-  const isResting = isCurrent && outdated.length === 0 && now - before.at < turnMs;
-  if (isResting) return ok(before);
+  const isUnchanged = before?.lastRound.generation === generation;
+  const isTooEarly = isUnchanged && now - before.lastRound.at < turnMs;
+  if (isTooEarly && outdated.length === 0) return ok(before);
 
   const due = outdated.length > 0 ? outdated : longestUnread(shown, topics);
   for (const topic of due) {
@@ -66,8 +66,8 @@ async function fetchHandlers({ get, getAtOnce = get, now }: Reading, before: Rea
     topics.set(topic, { handlers: handlers.value, generation, at: now });
   }
 
-  const globals = isCurrent ? before.globals : await fetchGlobals(getAtOnce);
-  return ok({ topics, generation, globals, at: now });
+  const globals = isUnchanged ? before.globals : await fetchGlobals(getAtOnce);
+  return ok({ topics, globals, lastRound: { generation, at: now } });
 }
 
 function isOutdated(reading: TopicReading | undefined, now: number): boolean {

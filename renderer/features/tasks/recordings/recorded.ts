@@ -17,7 +17,7 @@ export interface Recorded extends Recording {
 }
 
 export interface AllRecorded {
-  /** Newest first. Null until a member has responded. */
+  /** Newest first. Null until one has been found, or every running member has answered. */
   readonly recordings: readonly Recorded[] | null;
   /** Why the recordings could not be read. */
   readonly error: string | null;
@@ -30,13 +30,15 @@ export function useRecorded(): AllRecorded {
 
   return useMemo(() => {
     const byMember = [...lives];
-    const isRead = byMember.some(([, { value }]) => value !== null);
     const recordings = byMember.flatMap(([member, { value }]) =>
       (value?.recordings ?? []).map((recording) => ({ ...recording, member, at: Date.parse(recording.date) })),
     );
 
     // "No recordings" is true only once every running member has said so.
-    const isKnown = recordings.length > 0 || (isRead && !answering.some((member) => isUnread(lives.get(member))));
+    const hasAnyList = byMember.some(([, { value }]) => value !== null);
+    const awaited = answering.filter((member) => isUnread(lives.get(member)));
+    const isKnown = recordings.length > 0 || (hasAnyList && awaited.length === 0);
+
     return {
       recordings: isKnown ? recordings.toSorted((a, b) => b.at - a.at) : null,
       error: byMember.find(([, live]) => live.error !== null)?.[1].error?.message ?? null,
