@@ -176,6 +176,8 @@ export const rolloutCheck = z.object({
   hasItsValues: z.boolean().optional(),
   /** Set with it: the fields and tags that only the new version fails on, and that no recent point has. */
   neverFound: z.array(z.string()).optional(),
+  /** Set with it: the script's fields that only older points have. */
+  rareFields: z.array(z.string()).optional(),
 });
 
 /** A difference between a lab and the cluster that it was copied from. */

@@ -54,6 +54,8 @@ const trialFinding = z.object({
   hasItsValues: z.boolean().optional(),
   /** The fields and tags that only the new version fails on, and that no recent point has. */
   neverFound: z.array(z.string()).optional(),
+  /** The script's fields that InfluxDB lists, although no recent point has them. They are rare, and not misspelt. */
+  rareFields: z.array(z.string()).optional(),
   alerts: z.array(alertEvidence).optional(),
 });
 

@@ -79,7 +79,8 @@ export function trialFindings(
     const results = checks.flatMap((check) => check.hasItsValues ?? []);
     const hasItsValues = results.length > 0 && results.every(Boolean);
     const neverFound = checks.flatMap((check) => check.neverFound ?? []);
-    for (const id of affectedTasks(steps, before)) findings.set(id, { hasItsValues, neverFound });
+    const rareFields = checks.flatMap((check) => check.rareFields ?? []);
+    for (const id of affectedTasks(steps, before)) findings.set(id, { hasItsValues, neverFound, rareFields });
   }
   return findings;
 }

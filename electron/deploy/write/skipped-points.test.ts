@@ -23,6 +23,7 @@ test.each([
   ['two of three lines lack the value, and the member has found it', found, 12, noTrial, skipped],
   ['AND spares some points, and the member has never found the value', neverFound, 4, noTrial, misspelt],
   ['AND spares some points, and the trial has never found the value', older, 4, badTrial, misspelt],
+  ['only older points have the value', neverFound, 4, { ...badTrial, rareFields: ['load5'] }, unproven],
   ['the member has found a value that the trial has not', found, 4, badTrial, skipped],
   ['the trial has found a value that the member has not had yet', neverFound, 4, goodTrial, skipped],
   ['a few points lack the value, and nobody can tell why', older, 4, noTrial, unproven],

@@ -12,6 +12,8 @@ export interface TrialFindings {
   readonly hasItsValues: boolean;
   /** The fields and tags that no recent point has. */
   readonly neverFound: readonly string[];
+  /** The fields that only older points have. */
+  readonly rareFields?: readonly string[];
 }
 
 export const noTrial: TrialFindings = { hasItsValues: false, neverFound: [] };
@@ -28,7 +30,7 @@ interface Skips {
 export function findSkips(
   task: Pick<TaskBody, 'stats' | 'last-errors'>,
   outline: Outline | undefined,
-  { hasItsValues, neverFound: unknownToTrial }: TrialFindings,
+  { hasItsValues, neverFound: unknownToTrial, rareFields = [] }: TrialFindings,
 ): Skips {
   const nodes: string[] = [];
   const neverFound: string[] = [];
@@ -51,7 +53,8 @@ export function findSkips(
     // Counters can't tell a misspelt name from a rare one, because `AND` spares some points.
     const isFound = unknownToMember?.length === 0;
     const unknown = unknownToMember ?? unknownToTrial.filter((field) => cause.includes(`"${field}"`));
-    if (!hasItsValues && feedsAlert(name, outline)) neverFound.push(...unknown);
+    const misspelt = unknown.filter((field) => !rareFields.includes(field));
+    if (!hasItsValues && feedsAlert(name, outline)) neverFound.push(...misspelt);
 
     const isSkip = hasItsValues || errors < collected || (isFound && !failsAlways);
     if (!isSkip) continue;

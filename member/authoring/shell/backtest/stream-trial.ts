@@ -35,7 +35,9 @@ export async function tryStream(
 
   const hasItsValues = fresh.onlySkips && !fresh.isBroken && !fresh.isCutOff && result.isWarning !== true;
   const neverFound = fresh.neverFound.filter((name) => before?.neverFound.includes(name) !== true);
-  return { result: { ...result, hasItsValues, ...(neverFound.length > 0 && { neverFound }) }, runs };
+  const { rareFields } = fresh;
+  const names = { ...(neverFound.length > 0 && { neverFound }), ...(rareFields.length > 0 && { rareFields }) };
+  return { result: { ...result, hasItsValues, ...names }, runs };
 }
 
 async function judgeStream(
@@ -147,6 +149,8 @@ async function tried(version: ScriptVersion, start: StartRun, recent: RecentPoin
       ({ missing, errors }) => names.some((name) => name === missing) && (isWhole || isRare || errors < offered),
     ),
     neverFound: erring.flatMap(({ missing }) => (missing === undefined || names.includes(missing) ? [] : missing)),
+    rareFields:
+      erring.length === 0 ? [] : samples.flatMap(({ named }) => named).filter((name) => !names.includes(name)),
     errors: erring.reduce((sum, { errors }) => sum + errors, shown.taskError === null ? 0 : 1),
     lastError: shown.taskError ?? (failing ?? erring[0])?.cause,
   };

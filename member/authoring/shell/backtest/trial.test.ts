@@ -55,7 +55,7 @@ function seriesFor(statement: string) {
   );
 }
 
-async function tried(job: object, token = 'right') {
+async function resultOf(job: object, token = 'right') {
   const server = createServer((request, response) => {
     if (request.headers.authorization !== 'Token right') response.writeHead(401).end('{"error":"unauthorized"}');
     else
@@ -70,6 +70,11 @@ async function tried(job: object, token = 'right') {
     server.close();
   });
   const [result] = await runTrials({ toMs, tasks: [], matches: [], places: [place], ...job }, influx);
+  return result;
+}
+
+async function tried(job: object, token = 'right') {
+  const result = await resultOf(job, token);
   return 'cause' in result
     ? `skipped: ${result.cause}`
     : `${result.isWarning ? 'warning' : result.result}: ${result.text}`;
@@ -188,4 +193,14 @@ test.each([
   [`"rack" == 'r1'`, 'skipped: no recent point has the tag "rack"'],
 ])('tries the match %s', async (match, verdict) => {
   expect(await tried({ matches: [['', match]] })).toBe(verdict);
+});
+
+test.each([
+  ['rare', ['rare']],
+  ['rrae', undefined],
+])('tells whether InfluxDB lists the field %s, which no point of the day has', async (field, rareFields) => {
+  const draft = where(`"idle" > 4.5 AND "${field}" > 0`);
+  const result = await resultOf({ tasks: [{ draft, deployed: null }] });
+
+  expect([result.neverFound, result.rareFields]).toEqual([[field], rareFields]);
 });
