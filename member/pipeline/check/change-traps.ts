@@ -18,6 +18,9 @@ export function joinsWithItself(node: PipelineNode): boolean {
   const window = shift && [...ancestorsOf([shift])].find((one) => one instanceof WindowNode);
   if (shift === undefined || window === undefined || window.isUnaligned) return false;
 
+  // The points in a window have times of their own. Only an aggregate has the window's.
+  if (shift.provides !== 'stream') return false;
+
   const { toleranceNs } = node;
   const isOnGrid = toleranceNs > 0n && window.everyNs > 0n && window.everyNs % toleranceNs === 0n;
   return isOnGrid && 2 * Math.abs(shift.shiftSeconds) < Number(toleranceNs) / 1e9;

@@ -256,6 +256,7 @@ now|join(now|shift(1m)).as('a', 'b')|alert().crit(lambda: "a.v" > "b.v").topic('
 
   test.for([
     ['their IDs name the task', withId('{{ .TaskName }}:{{ .Group }}'), withId('{{ .TaskName }}:{{ .Group }}')],
+    ['a function gets the name of the task', withId('{{ print .TaskName "/" }}'), withId('{{ print .TaskName "/" }}')],
     ['they read other measurements', script(), script().replace("'m'", "'n'")],
     ['their topics differ', script(), script().replace("'hosts'", "'racks'")],
     ['one ID is only a tag', withId('{{ index .Tags "host" }}'), withId('heartbeat')],

@@ -61,15 +61,18 @@ function formsOf({ alerts, sources }: KnownOutline): readonly IdForm[] {
   return alerts
     .filter(({ topic, levels }) => topic !== '' && levels.some((level) => level !== 'OK'))
     .flatMap((alert) => {
-      const forms = [...measurements].map((name) => alert.id.map((part) => textOf(part, name)).join(''));
+      const forms = [...measurements].map((name) =>
+        alert.id.map((part) => textOf(part, name, alert.task ?? '')).join(''),
+      );
       return [...new Set(forms)].map((form) => ({ alert, form }));
     });
 }
 
 /** `measurement` stands in for `.Name` where the outline doesn't know it, as below a join. */
-function textOf({ kind, text }: IdPart, measurement: string): string {
+function textOf({ kind, text }: IdPart, measurement: string, task: string): string {
   if (kind === 'text') return text;
   if (kind === 'tag') return anyValue;
+  if (text.includes('.TaskName')) return `{{ ${text} of ${task} }}`;
 
   const name = /^\.Name of (.*)$/.exec(text)?.[1];
   if (name !== undefined) return name === '' ? measurement : name;
