@@ -10,7 +10,7 @@ import { changesIn, type NamedChange, type RuleRecord } from './record.ts';
 
 export type RecordedTask = Pick<ListedTask, 'id' | 'script' | 'vars' | 'modified' | 'last-enabled'>;
 
-/** A task's open alerts and latest changes. Null if they are not known, or if it is disabled and has none open. */
+/** A task's open alerts and latest changes. Null if they are not known, or if none is open and none can be. */
 export function useRecord(task: RecordedTask | undefined, isDisabled: boolean): RuleRecord | null {
   const { alerts, isWhole, lists } = useFiring();
   const history = useChanges(task?.id);
@@ -19,11 +19,14 @@ export function useRecord(task: RecordedTask | undefined, isDisabled: boolean): 
   return useMemo(() => {
     if (task === undefined || alerts === null) return null;
 
-    const { topics } = factsOf(task);
+    const { topics, hasHandlers, outline } = factsOf(task);
     const mayBeOfTask = (alert: Pick<NamedChange, 'task' | 'topic'>): boolean =>
       alert.task === undefined ? topics.includes(alert.topic) : alert.task === task.id;
     const open = alerts.filter(mayBeOfTask);
-    if (open.length === 0 && (isDisabled || !isWhole)) return null;
+
+    // A member keeps no level for an alert that has neither a topic nor a handler.
+    const isUnrecorded = outline.known !== 'nothing' && topics.length === 0 && !hasHandlers;
+    if (open.length === 0 && (isDisabled || isUnrecorded || !isWhole)) return null;
 
     const seen = [...lists.values()].flatMap((list) => list.seen.filter(mayBeOfTask));
     const changes = [...history, ...seen.map((change) => ({ ...change, atMs: change.at }))].sort(
