@@ -78,7 +78,7 @@ export function findRegression(id: string, past: TaskPast, now: TaskReading, wat
 
   const misspelt = now.neverFound?.find((name) => past.neverFound?.includes(name) !== true);
   if (isOver && misspelt !== undefined)
-    return `reports errors in the task ${id}, because no point has had the field or tag "${misspelt}" (if it is rare, test it with isPresent() first, or let the trial find it with --influx)`;
+    return `reports errors in the task ${id}, because no point has had the field or tag "${misspelt}" (${rareAdvice})`;
 
   const usualAlerts = past.alertsPerMs * Math.max(ms, 60_000);
   const allowedAlerts = 20 * Math.max(1, ms / 60_000) + 3 * usualAlerts;
@@ -94,6 +94,8 @@ export function findRegression(id: string, past: TaskPast, now: TaskReading, wat
 
   return null;
 }
+
+const rareAdvice = 'if it is rare, test it with isPresent() first, or let the trial find it with --influx';
 
 /** A task without input counts as broken once it has missed this many points. */
 const fewestMissedPoints = 5;
