@@ -103,3 +103,15 @@ test('an answer in chunks is whole, and one that is cut says so', async () => {
   expect((await ask('whole')).value).toMatchObject([{ values: [['a'], ['b']] }]);
   expect((await ask('cut')).error).toMatch(/has cut its answer to cut short/);
 });
+
+test("a database that InfluxQL can't name hides no other", async () => {
+  const ask = async (statement) => {
+    if (statement === 'SHOW SUBSCRIPTIONS') return { ok: false, error: 'error in InfluxQL statement: parsing error' };
+    if (statement === 'SHOW DATABASES') return { ok: true, value: [{ values: [['old/autogen'], ['telegraf']] }] };
+    if (statement.includes('"old"')) return { ok: false, error: 'database not found: old' };
+    return { ok: true, value: statement.startsWith('SHOW FIELD') ? [{ name: 'cpu', values: [['v', 'float']] }] : [] };
+  };
+
+  expect((await storedInInflux(ask)).value).toMatchObject([{ db: 'telegraf', name: 'cpu' }]);
+  expect(await recentInInflux(ask, 300)).toEqual({ ok: true, value: [] });
+});

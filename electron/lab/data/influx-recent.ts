@@ -39,6 +39,10 @@ interface Sources {
   readonly places: readonly Place[];
 }
 
+/** InfluxDB 3 lists databases that InfluxQL can't name, such as `telegraf/30d`. They must not hide the others. */
+const isUnreadablePlace = (answer: Result<unknown, string>): boolean =>
+  !answer.ok && answer.error.includes('database not found');
+
 /** Reads the named measurements, or all of them. */
 export async function recentInInflux(
   ask: AskInflux,
@@ -53,6 +57,7 @@ export async function recentInInflux(
   const writes: RecentWrite[] = [];
   for (const place of places) {
     const fields = await ask(fieldKeysStatement(version, place, names));
+    if (isUnreadablePlace(fields)) continue;
     if (!fields.ok) return fields;
     if (fields.value.length === 0) continue;
 
@@ -63,6 +68,7 @@ export async function recentInInflux(
       names,
       integers: integerFields(fields.value),
     });
+    if (isUnreadablePlace(lines)) continue;
     if (!lines.ok) return lines;
     if (lines.value !== '') writes.push({ ...place, lines: lines.value });
   }
@@ -89,6 +95,7 @@ export async function storedInInflux(
 
   for (const place of places) {
     const fieldKeys = await ask(fieldKeysStatement(version, place, allMeasurements));
+    if (isUnreadablePlace(fieldKeys)) continue;
     if (!fieldKeys.ok) return fieldKeys;
 
     const withTags = fieldKeys.value.filter(({ name }) => mayReadTags(name));
