@@ -111,6 +111,12 @@ test.for([
   expect(alerts.map(({ level, timeNs }) => `${level} at ${minuteOf(timeNs)}`)).toEqual(expected);
 });
 
+test('the recipe for a change in percent ends its alert with a number, even without any traffic', () => {
+  const steps = [...times(12, 100), ...times(13, 0)].map((requests) => `traffic,site=a requests=${requests}`);
+  const showingPercent = `${recipe('a-change-in-percent')}.message('{{ .Level }} {{ index .Fields "percent" }}')`;
+  expect(play(showingPercent, steps).alerts.map(({ message }) => message)).toEqual(['CRITICAL -100', 'OK 0']);
+});
+
 test('the downsampling recipe writes each mean with its tags', () => {
   const { written } = play(recipe('downsample-like-a-continuous-query'), times(12, mem(50)));
   expect(written[0].lines).toContain(`mem_5m,host=a mean_used_percent=50 ${startSeconds}000000000`);
