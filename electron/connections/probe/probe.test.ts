@@ -138,9 +138,9 @@ describe('a probe', () => {
     expect(JSON.stringify(report)).not.toContain(password === 'wrong' ? 'wrong' : 'right"');
   });
 
-  it('asks for a login, and blames none, if none was given', async () => {
+  it.each([{ login: 'none' }, viewer])('asks for a login, and blames none, if %j has no secret', async (login) => {
     const port = await listening(createServer(member));
-    const report = await probed(`http://localhost:${port}`, { settings: aConnection({ login: 'none' }), secrets: {} });
+    const report = await probed(`http://localhost:${port}`, { settings: aConnection(login), secrets: {} });
     expect([failedStep(report), report.cause]).toEqual(['login', expect.stringContaining('asks for a login')]);
   });
 

@@ -87,10 +87,11 @@ export async function probe(options: ProbeOptions): Promise<ProbeReport> {
     failure === null || failed === undefined
       ? null
       : explainFailure(failed.id, failure, { host, port: portNumber, protocol });
+  return { url, at: Date.now(), steps, cause, version, ...(lacksSecret(options) && { lacksSecret: true }) };
+}
 
-  const { login } = options.settings;
-  const lacksSecret = login !== 'none' && typeof options.secrets[login] !== 'string';
-  return { url, at: Date.now(), steps, cause, version, ...(lacksSecret && { lacksSecret }) };
+function lacksSecret({ settings: { login }, secrets }: ProbeOptions): boolean {
+  return login !== 'none' && typeof secrets[login] !== 'string';
 }
 
 async function openSocket(runner: ProbeSteps, options: ProbeOptions, host: string, port: number): Promise<Socket> {
@@ -196,7 +197,7 @@ class ProbeSteps {
 
     const { login, user } = options.settings;
     const refusalOf = (answer: { readonly status: number; readonly body: string }): ProbeFailure => {
-      const lacksLogin = login === 'none' && answer.status === 401;
+      const lacksLogin = (login === 'none' || lacksSecret(options)) && answer.status === 401;
       return new ProbeFailure(lacksLogin ? 'no-login' : String(answer.status), answer.body);
     };
 
