@@ -144,13 +144,15 @@ test('a moved alert that an older member leaves ended behind publish is named, a
   expect(failures).toEqual(['paging shows job:steady as ended; clear it in night, so that it fires again']);
 });
 
+const clusterOf = (site) => ({
+  answering: () => site.names,
+  api: (name) => site.client(name),
+  isOriginal: () => false,
+  clock: site,
+});
+
 function renamerOf(site) {
-  const cluster = {
-    answering: () => site.names,
-    api: (name) => site.client(name),
-    isOriginal: () => false,
-    clock: site,
-  };
+  const cluster = clusterOf(site);
   const engine = new RuleChanges({ list: () => [], note: async () => undefined, forget: async () => undefined });
 
   return async (from, newName) => {
@@ -191,4 +193,35 @@ test('a rule that gets its name back before it has evaluated under the other one
   await site.pass(5_000);
 
   expect(new Set(levelsAt(site, 'first'))).toEqual(new Set(['CRITICAL']));
+});
+
+test.for([
+  [1, false],
+  [3, false],
+  [3, true],
+])("a renamed rule ends the alert of its script's handler that it takes over in a topic (%i, %s)", async (shape) => {
+  const { site, send } = await openSite(...shape);
+  const task = taskOf(first, { route: 'script' });
+  const [, isShared] = shape;
+  const members = isShared ? site.names.slice(0, 1) : site.names;
+  for (const name of members)
+    await site.finish(site.client(name).send(createTask({ ...task, script: `${task.script}.topic('ops')` })));
+  await send(createHandler('ops', post('chat')));
+  await site.pass(6_000);
+  site.fail('steady');
+  await site.pass(10_000);
+
+  const engine = new RuleChanges({ list: () => [], note: async () => undefined, forget: async () => undefined });
+  const targets = { id: first.id, members, isShared, topics: ['ops'] };
+  const intent = { ...targets, kind: 'rename', newName: 'builds' };
+  const plan = await site.finish(engine.plan(clusterOf(site), intent, () => ''));
+  expect(plan.value.alerts).toEqual([]);
+
+  const outcome = await site.finish(engine.run(clusterOf(site), plan.value.fingerprint, { shown: [], alerts: 'keep' }));
+  expect(outcome).toMatchObject({ left: [], opened: [] });
+  expect(levelsAt(site, 'first').at(-1)).toBe('CRITICAL');
+
+  site.recover('steady');
+  await site.pass(10_000);
+  expect(levelsAt(site, 'first').at(-1)).toBe('OK');
 });

@@ -4,7 +4,7 @@ import { inlineTopicName, taskOfTopic } from '../../member/base/script-topic.ts'
 import { fitsPieces } from '../../member/base/text-search.ts';
 import { alertsIn, topicsIn, type IdPart, type Outline } from '../../member/health/routes/outline.ts';
 
-interface Outlined {
+export interface Outlined {
   readonly id: string;
   readonly outline: Outline;
 }

@@ -3,8 +3,9 @@ import type { ApiClient } from '../../../member/api/client.ts';
 import type { HistoryChange } from '../../../member/api/history.ts';
 import { updateTask } from '../../../member/api/routes/tasks.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { inlineTopicName, taskOfTopic } from '../../../member/base/script-topic.ts';
 import { levelsOfMatch, topicsFrom } from '../../../member/handlers/routes/routes.ts';
+import { alertsIn } from '../../../member/health/routes/outline.ts';
 import {
   unreachableName,
   type IntentOf,
@@ -14,7 +15,7 @@ import {
   type RuleHandler,
 } from '../../contract/rule-change.ts';
 import { renamedHandler } from '../../contract/rule-handler.ts';
-import { clearReasons, strandedBy, type OpenAlert } from '../../contract/stranded.ts';
+import { clearReasons, strandedBy, type OpenAlert, type Outlined } from '../../contract/stranded.ts';
 import { isSameDefinition } from '../definition.ts';
 import { Outlines, wiringFor } from '../routes/outlines.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
@@ -67,9 +68,11 @@ export async function planRename(cluster: RuleCluster, intent: Rename): Promise<
 
   const before = await outlines.compileAll(versions);
   const after = await outlines.compileAll(versions.map((task) => ({ ...task, id: newName })));
-  const isLeftBehind = (alert: OpenAlert): boolean =>
-    versions.length === 0 || strandedBy(alert, before, after) !== undefined;
   const { alerts, unknown } = afterStop(rule.value.open);
+  const isStranded = (alert: OpenAlert): boolean =>
+    versions.length === 0 || strandedBy(alert, before, after) !== undefined;
+  const takenOver = starts.length === 0 ? [] : alerts.filter((alert) => !isStranded(alert));
+  const isLeftBehind = (alert: OpenAlert): boolean => isStranded(alert) && !hasTwinIn(takenOver, alert, before);
   const leftBehind = alerts.filter(isLeftBehind);
 
   const stages = (choice: RuleChoice): readonly Stage[] => {
@@ -112,6 +115,22 @@ export async function planRename(cluster: RuleCluster, intent: Rename): Promise<
     leaving: distinctHandlers(handlers),
     cutOff: cutOff.value,
   });
+}
+
+/**
+ * Whether the node of a script's alert has the same alert in its topic. A new task that takes that one over also sends its
+ * OK to the script's handlers.
+ */
+function hasTwinIn(takenOver: readonly OpenAlert[], alert: OpenAlert, tasks: readonly Outlined[]): boolean {
+  const owners = tasks.filter(({ id }) => id === taskOfTopic(alert.topic));
+  const nodes = owners.flatMap(({ id, outline }) => {
+    const all = alertsIn(outline);
+    const own = all.filter(({ node }) => inlineTopicName(id, node) === alert.topic);
+
+    // A topic of shared handlers doesn't name its node, so that is known only if the script has no other.
+    return all.length === 1 ? all : own;
+  });
+  return takenOver.some((twin) => twin.id === alert.id && nodes.some(({ topic }) => topic === twin.topic));
 }
 
 /**
