@@ -10,20 +10,21 @@ import { showNote } from '../../../ui/toasts.tsx';
 import type { TaskRow } from '../task-rows.ts';
 import { changeRule, undoActions, type Dialogue } from './change-rule.ts';
 import { chooseAboutAlerts, endEffect, handlerNames, hasNoOpenAlerts, keepEffectOfDeletion } from './open-alerts.ts';
-import { alertTopics, findTargets, placeText, type RuleCluster } from './rule-cluster.ts';
+import { alertTopics, findTargets, missedMembersText, placeText, type RuleCluster } from './rule-cluster.ts';
 
 export async function deleteRule(cluster: RuleCluster, row: TaskRow): Promise<void> {
   const { id, model } = row;
   const intent = { ...findTargets(cluster, row, row.holders), kind: 'delete', topics: alertTopics([model]) } as const;
+  const warning = missedMembersText(cluster, intent);
 
-  const changed = await changeRule(cluster, intent, deletionDialogue(cluster, intent, factsOf(model).name));
+  const changed = await changeRule(cluster, intent, deletionDialogue(cluster, intent, factsOf(model).name, warning));
   if (changed.members.length === 0) return;
 
   showInstead(cluster, id, null);
 
   showNote({
     title: `${id} was deleted from ${placeText(cluster, intent, changed.members)}.`,
-    text: changed.remark,
+    text: [changed.remark, warning].filter(Boolean).join(' ') || undefined,
     icon: Trash2,
     actions: undoActions(cluster, changed),
   });
@@ -35,6 +36,7 @@ export function deletionDialogue(
   cluster: Pick<RuleCluster, 'name' | 'changes'>,
   { id }: IntentOf<'delete'>,
   name = id,
+  warning = '',
 ): Dialogue {
   // No alert is open, and none of the rule's handlers goes with it. A plain confirmation is then enough.
   const isOnlyTask = (plan: RulePlan): boolean => hasNoOpenAlerts(plan) && plan.leaving.length === 0;
@@ -48,7 +50,7 @@ export function deletionDialogue(
 
     return chooseAboutAlerts(cluster, plan, {
       title: `Delete ${name}?`,
-      text: `This deletes the task ${id}${withHandler}.${describeKeptAddresses(plan.leaving)}`,
+      text: `This deletes the task ${id}${withHandler}.${describeKeptAddresses(plan.leaving)} ${warning}`.trim(),
       action: 'Delete',
       effects: { end: endEffect, keep: keepEffectOfDeletion(plan) },
       usual: 'end',

@@ -8,7 +8,7 @@ import type { TaskRow } from '../task-rows.ts';
 import { changeRule, type Dialogue } from './change-rule.ts';
 import { chooseAboutAlerts, endEffect, hasNoOpenAlerts, keepEffect } from './open-alerts.ts';
 import { showInstead } from './delete-rule.ts';
-import { alertTopics, findTargets, type RuleCluster } from './rule-cluster.ts';
+import { alertTopics, findTargets, missedMembersText, type RuleCluster } from './rule-cluster.ts';
 
 export async function renameRule(cluster: RuleCluster, row: TaskRow, newName: string): Promise<void> {
   const { id, model } = row;
@@ -25,7 +25,8 @@ export async function renameRule(cluster: RuleCluster, row: TaskRow, newName: st
   const changed = await changeRule(cluster, intent, { ...renameDialogue(cluster, intent), onOutcome });
   if (!changed.isEverywhere) return;
 
-  showNote({ title: `${id} is now ${newName}.`, text: changed.remark, icon: Check });
+  const text = [changed.remark, missedMembersText(cluster, intent)].filter(Boolean).join(' ') || undefined;
+  showNote({ title: `${id} is now ${newName}.`, text, icon: Check });
   await cluster.stopSimulatedData(model, newName);
 }
 

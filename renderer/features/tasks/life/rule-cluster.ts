@@ -1,11 +1,13 @@
 /** The cluster in which a rule is changed. A rule is its task, its handler `rule-NAME` and its open alerts. */
 import type { RuleTargets } from '../../../../electron/contract/rule-change.ts';
 import { alertTopicsOf } from '../../../../electron/contract/stranded.ts';
+import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { useSession } from '../../../shared/app/session.ts';
 import { useRuleChanges, type RuleChanges } from '../../../shared/tasks/task-changes.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import { useTaskSharing, type TaskSharing } from '../../../shared/tasks/task-sharing.ts';
-import { inWords } from '../../../state/selectors/words.ts';
+import { inWords, listed } from '../../../state/selectors/words.ts';
 import type { Row } from '../task-rows.ts';
 import type { TaskVersion } from './left-behind.ts';
 import { useStopSimulatedData, type StopSimulatedData } from './use-stop-simulated-data.ts';
@@ -15,13 +17,21 @@ export interface RuleCluster {
   readonly name: string;
   readonly changes: RuleChanges;
   readonly sharing: TaskSharing;
+  /** The members that don't respond. It is unknown which tasks they have. */
+  readonly silent: readonly string[];
   /** Stops a lab's simulated data for a rule that is gone. */
   readonly stopSimulatedData: StopSimulatedData;
 }
 
 export function useRuleCluster(): RuleCluster {
   const name = useSession((state) => state.cluster);
-  return { name, changes: useRuleChanges(), sharing: useTaskSharing(), stopSimulatedData: useStopSimulatedData() };
+  const changes = useRuleChanges();
+  const sharing = useTaskSharing();
+  const stopSimulatedData = useStopSimulatedData();
+
+  const answering = useAnswering();
+  const silent = useMemberNames().filter((member) => !answering.includes(member));
+  return { name, changes, sharing, silent, stopSimulatedData };
 }
 
 /** The members to send a change to. Without sharing, that is all of `members`. With it, one is enough. */
@@ -49,6 +59,14 @@ export function placeText({ sharing }: RuleCluster, { isShared }: RuleTargets, m
   const [first = ''] = members;
   if (isShared) return sharing.placeOf(first);
   return members.length === 1 ? first : `${inWords(members.length)} members`;
+}
+
+/** Warns that a task which is deleted or renamed may live on. Empty if the change reaches every member. */
+export function missedMembersText({ silent }: RuleCluster, { id, members, isShared }: RuleTargets): string {
+  const missed = isShared ? [] : silent.filter((member) => !members.includes(member));
+  if (missed.length === 0) return '';
+
+  return `The change doesn’t reach ${listed(missed)}. If ${id} is there too, it may page again once the member is back.`;
 }
 
 /** The topics in which these tasks have their alerts, including those of their scripts' own handlers. */

@@ -362,6 +362,32 @@ test('says what an interrupted rename has left, and finishes it', async () => {
   expect(lab.unfinished.size).toBe(0);
 });
 
+test('a change stays on record while Finish asks its question, and if that is cancelled', async () => {
+  const retry = { kind: 'delete', id: 'cpu_high', members: ['kapacitor-1'], isShared: true, topics: [], isRetry: true };
+  const lab = await renderLab('topology', {}, undefined, [{ id: 'cpu_high', title: 'Deleting', left: [], retry }]);
+  Object.assign(lab.host.options.api, noGlobals, {
+    'GET /alerts/firing': () => ({ alerts: [alert] }),
+    [`GET ${topic}/handlers`]: () => ({ handlers: [] }),
+  });
+  await lab.pass(200);
+
+  fireEvent.click(screen.getByText('Finish'));
+  await lab.pass(700);
+  expect([question(), lab.unfinished.size]).toEqual([expect.stringContaining('Delete cpu_high?'), 1]);
+
+  fireEvent.click(screen.getByText('Cancel'));
+  await lab.pass(200);
+  expect(lab.unfinished.size).toBe(1);
+});
+
+test('the question before a deletion names a member that it does not reach', async () => {
+  const { askToDelete, press } = await firingRule('failover');
+  await askToDelete();
+
+  expect(question()).toContain('The change doesn’t reach kapacitor-2. If cpu_high is there too, it may page again');
+  await press('Cancel');
+});
+
 test('offers no Finish for a deletion that has seen another rule of that name', async () => {
   const targets = { id: 'cpu_high', members: ['kapacitor-1'], isShared: true, topics: [], isRetry: true };
   const retry = { ...targets, kind: 'delete', seen: { members: ['kapacitor-1'], digests: ['0123abcd'] } };

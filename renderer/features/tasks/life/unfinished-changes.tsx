@@ -44,10 +44,12 @@ async function offerUnfinished(cluster: Cluster, bridge: LabBridge): Promise<voi
   for (const { id, title, left, retry } of unfinished.value) {
     const offer = await describeFinish(cluster, retry);
     const finishes = await askToFinish(cluster.name, { title: `${title} was interrupted`, left, ...offer });
-    // Whatever the answer, the host forgets the change, so that it is offered only once.
-    await cluster.changes.dismiss(id);
-    if (!finishes || retry === null) continue;
+    if (!finishes || retry === null) {
+      await cluster.changes.dismiss(id);
+      continue;
+    }
 
+    // The change stays on record until it is over, because the user may cancel or quit at its next question.
     const { isEverywhere, remark } = await changeRule(cluster, retry, dialogueFor(cluster, retry));
     if (isEverywhere) showNote({ title: `The change of ${id} is on all its members.`, text: remark });
   }
