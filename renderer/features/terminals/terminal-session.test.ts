@@ -16,3 +16,15 @@ test('a terminal that was hidden during a theme change uses the new colours when
   expect(shell.terminal.options.theme?.foreground).toBe('#111111');
   shell.close();
 });
+
+test('a shell gets the size that its terminal has taken while it was starting', async () => {
+  const request = vi.fn(async () => ({ ok: true, value: { id: 'shell-1' } }));
+  const shell = new TerminalSession({ request, subscribe: () => () => undefined }, 'kapacitor-1');
+
+  const opening = shell.open();
+  shell.terminal.resize(145, 8);
+  await opening;
+
+  expect(request).toHaveBeenLastCalledWith('terminal.resize', { id: 'shell-1', columns: 145, rows: 8 });
+  shell.close();
+});

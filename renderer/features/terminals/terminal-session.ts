@@ -110,11 +110,8 @@ export class TerminalSession {
     this.stop?.();
     if (this.held.kind === 'ended') this.terminal.write('\r\n');
     this.become({ kind: 'opening' });
-    const answer = await this.bridge.request('terminal.open', {
-      member: this.member,
-      columns: this.terminal.cols,
-      rows: this.terminal.rows,
-    });
+    const { cols: columns, rows } = this.terminal;
+    const answer = await this.bridge.request('terminal.open', { member: this.member, columns, rows });
     if (!answer.ok) {
       this.become({ kind: 'failed', error: answer.error });
       return;
@@ -125,6 +122,8 @@ export class TerminalSession {
       return;
     }
     this.id = id;
+    // The layout may have changed while the shell was starting.
+    if (columns !== this.terminal.cols || rows !== this.terminal.rows) this.sendSize(id);
     this.become({ kind: 'open' });
     this.stop = this.bridge.subscribe('terminal', id, (notice) => {
       if (notice.kind === 'data') this.terminal.write(notice.data);
@@ -150,15 +149,12 @@ export class TerminalSession {
     if (this.id === null || before === `${this.terminal.cols}x${this.terminal.rows}`) return;
     if (this.resizeTimer !== null) clearTimeout(this.resizeTimer);
     const { id } = this;
-    this.resizeTimer = setTimeout(
-      () =>
-        void this.bridge.request('terminal.resize', {
-          id,
-          columns: Math.max(2, this.terminal.cols),
-          rows: Math.max(1, this.terminal.rows),
-        }),
-      resizeDelayMs,
-    );
+    this.resizeTimer = setTimeout(() => this.sendSize(id), resizeDelayMs);
+  }
+
+  private sendSize(id: string): void {
+    const { cols, rows } = this.terminal;
+    void this.bridge.request('terminal.resize', { id, columns: Math.max(2, cols), rows: Math.max(1, rows) });
   }
 
   /** Call this after a change of theme or text size. */
