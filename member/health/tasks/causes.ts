@@ -63,7 +63,13 @@ const missingDataTexts = {
   arriving: 'its database gets points, but it has selected none',
   selected: 'points arrive, but none has reached its alert',
 } as const;
-const missingDataText = ({ intake }: TaskRecord): string => missingDataTexts[intake];
+
+function missingDataText({ intake, silentMs, inputSilentMs }: TaskRecord): string {
+  // An input that has once paused for long counts as fed for a while after its last point.
+  const hasInputPausedToo = intake === 'selected' && inputSilentMs > silentMs / 2;
+  return hasInputPausedToo ? 'its alert has had no points' : missingDataTexts[intake];
+}
+
 const pauseText = (record: TaskRecord): string => `${missingDataText(record)} for ${ageText(record.silentMs)}`;
 
 const udfGone = 'its UDF has exited, hung or closed its socket';

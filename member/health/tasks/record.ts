@@ -48,6 +48,8 @@ export interface HistoryFacts {
   readonly supply: DataState | null;
   /** How long that node has had no data. */
   readonly silentMs: Millis;
+  /** The same for the task's input. */
+  readonly inputSilentMs: Millis;
   /** The script's `expect_data`. Null if it has none. */
   readonly expectedMs: Millis | null;
   /** How far its points get at present: into the task, or also past its `from` and `query` nodes. */

@@ -293,10 +293,11 @@ export class TaskHistory {
     this.#shortfalls = shortfalls.toSorted((a, b) => Number(a.kind === 'doubt') - Number(b.kind === 'doubt'));
   }
 
-  #dataFacts(): Pick<HistoryFacts, 'supply' | 'silentMs' | 'expectedMs' | 'intake' | 'isNew'> {
+  #dataFacts(): Pick<HistoryFacts, 'supply' | 'silentMs' | 'inputSilentMs' | 'expectedMs' | 'intake' | 'isNew'> {
     const expectedMs = this.#counters?.expectedMs ?? null;
     const [input, ...alerts] = this.#flowStates(expectedMs);
-    if (input === undefined) return { supply: null, silentMs: 0, expectedMs, intake: 'none', isNew: false };
+    if (input === undefined)
+      return { supply: null, silentMs: 0, inputSilentMs: 0, expectedMs, intake: 'none', isNew: false };
 
     const isInputFed = input.state === 'fed';
     const candidates = isInputFed ? alerts : [input, ...alerts];
@@ -310,7 +311,7 @@ export class TaskHistory {
     const longestPeriodMs = Math.max(input.periodMs, ...alertPeriods);
     const isNew = this.memory.ranMs - this.#startedMs < patienceMs + 2 * longestPeriodMs;
 
-    return { supply, silentMs: worst.silentMs, expectedMs, isNew, intake };
+    return { supply, silentMs: worst.silentMs, inputSilentMs: input.silentMs, expectedMs, isNew, intake };
   }
 
   #flowStates(expectedMs: Millis | null): readonly FlowState[] {
