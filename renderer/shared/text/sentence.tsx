@@ -18,8 +18,8 @@ export function Sentence({ parts }: { readonly parts: readonly StoryPart[] }): R
             className={classes(
               'font-semibold',
               /^[\d.]+ (ms|s|min)/.test(part.strong) && 'num',
-              // Keep short text on one line, so that a name such as `kapacitor-2` never breaks at its hyphen.
-              part.strong.length < 32 && 'whitespace-nowrap',
+              // Keep short text on one line, so that a name such as `kapacitor-2` never breaks at its hyphen. A clause may wrap.
+              part.strong.length < 32 && part.strong.split(' ').length < 5 && 'whitespace-nowrap',
             )}
           >
             <Named text={part.strong} />
