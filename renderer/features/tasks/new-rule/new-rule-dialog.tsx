@@ -130,7 +130,7 @@ interface DataState {
 function dataNote({ error, isRead, measurements, matching }: DataState): string {
   if (error !== undefined) return `The data could not be read: ${error.replace(/\.?$/, '.')}`;
   if (!isRead) return 'Reading the measurements…';
-  if (measurements === 0) return 'No data has arrived yet.';
+  if (measurements === 0) return 'No measurement is known yet.';
   if (matching === 0) return 'No measurement matches your search.';
   return 'Choose a measurement, and set a threshold on its chart.';
 }
