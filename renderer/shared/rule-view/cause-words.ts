@@ -11,7 +11,10 @@ export function causeWords(cause: Cause, its: 'its' | 'their' = 'its'): string {
     case 'started':
       return `the task started only at ${hourMinute(cause.atMs)}`;
     case 'late':
-      return cause.byMs === 0 ? `${its} points have arrived late` : `${its} points are ${spanWords(cause.byMs)} late`;
+      // A query shows only which of its runs lack a group, so its figure would mislead.
+      return cause.byMs === 0 || cause.isQueried
+        ? `${its} points have arrived late`
+        : `${its} points are ${spanWords(cause.byMs)} late`;
     case 'times':
       return cause.by === 'align'
         ? 'without align(), the members test at other times'
