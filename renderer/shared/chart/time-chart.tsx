@@ -298,7 +298,9 @@ function Dots({ dots, x, y, left, right }: DotsProps): ReactElement {
           x={label.x}
           y={label.y}
           fill={levelColours[label.level]}
-          strokeWidth={3}
+          // With a narrower outline, a threshold's dash would look like a minus sign.
+          strokeWidth={7}
+          strokeLinejoin="round"
           paintOrder="stroke"
           className="num font-semibold"
         >
