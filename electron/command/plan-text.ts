@@ -168,8 +168,8 @@ function checkText({ result, text, isWarning, isShown }: RolloutCheck): string {
 
 function diffLines({ kind }: ShownChange, before: string, after: string): readonly string[] {
   if (before === after && kind === 'silence') return ["  It only gets the project's id."];
-  if (before === after)
-    return [kind === 'task' ? "  Only a secret, or a var's type or description, differs." : '  Only a secret differs.'];
+  if (before === after && kind === 'task') return ["  Only a secret, or a var's type or description, differs."];
+  if (before === after) return ['  Only a secret differs, or the text around it.'];
 
   const withLineEnd = (text: string): string => (text === '' || text.endsWith('\n') ? text : `${text}\n`);
   const { hunks } = structuredPatch('', '', withLineEnd(before), withLineEnd(after), '', '', { context: 2 });
