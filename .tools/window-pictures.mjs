@@ -335,7 +335,7 @@ function openDelivery(title) {
 }
 
 async function editHandler(page) {
-  await page.getByRole('button', { name: 'slack-ops' }).click();
+  await page.getByRole('button', { name: 'slack-ops' }).first().click();
   await page.getByRole('textbox', { name: 'Only events that match' }).fill('level() > INFO\nAND "host" != \'web-02\'');
 }
 
