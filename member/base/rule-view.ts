@@ -87,8 +87,13 @@ export interface ViewGroup {
   /** How many series it mixes. */
   readonly series: number;
   readonly change: ViewChange | null;
-  /** Set if its value is a deadman's count of points. `silentSinceMs` is its last point's time, once it has fallen silent. */
-  readonly deadman?: { readonly silentSinceMs: number | null };
+  /** Set if its value is a deadman's count of points. */
+  readonly deadman?: {
+    /** The time of the last point that has counted, once no more come. */
+    readonly silentSinceMs: number | null;
+    /** True if a filter may reject some of the group's points, so that it may still be sending. */
+    readonly isFiltered: boolean;
+  };
   /** Only the first groups and the wanted ones have one. For a state, 1 means that it is met. */
   readonly curve?: Curve;
   /** The threshold, if it is read from the data. */

@@ -11,6 +11,7 @@ import {
   type Trace,
   type TracedAlert,
 } from '../../base/rule-view.ts';
+import { lambdasOf, partsOf } from '../../pipeline/graph/node-lambdas.ts';
 import { expressionText } from '../../pipeline/nodes/alert/definition/terms.ts';
 import { pathTo } from '../drill/alert-path.ts';
 import type { Tags } from '../drill/real-series.ts';
@@ -136,7 +137,7 @@ export function rankGroups(input: GroupsInput, changes: ReadonlyMap<string, View
       reset: worst?.level ? resetOf(chart, standing, worst.level) : null,
       series: trace.series,
       change: changes.get(key) ?? null,
-      ...(chart.alert.watchedName !== '' && { deadman: { silentSinceMs: silentSince(curve, trace) } }),
+      ...(chart.alert.watchedName !== '' && { deadman: deadmanOf(chart, curve, trace) }),
     };
     return { row, curve: curveOf(charted, group) };
   });
@@ -174,6 +175,15 @@ function decidingOf(
   const own = all.filter(({ chart }) => chart.alert.name === worst.node);
   const met = own.filter(({ standing }) => isMet(standing));
   return met.find(({ standing }) => 'level' in standing && standing.level === worst.level) ?? met[0] ?? own[0] ?? first;
+}
+
+function deadmanOf({ alert }: Charted, counts: readonly Reading[], trace: Trace): NonNullable<ViewGroup['deadman']> {
+  const filters = pathTo(alert).nodes.filter(({ kind }) => kind === 'from' || kind === 'where');
+  const parts = filters.flatMap(lambdasOf).flatMap((lambda) => partsOf(lambda));
+
+  // A filter on the group's own tags passes all of its points, or none.
+  const isFiltered = parts.some((part) => part.kind === 'reference' && !Object.hasOwn(trace.tags, part.name));
+  return { silentSinceMs: silentSince(counts, trace), isFiltered };
 }
 
 /** The time of a group's last point, if a deadman counts none, and none has arrived since that count fell to 0. */

@@ -14,7 +14,7 @@ export function causeWords(cause: Cause, its: 'its' | 'their' = 'its'): string {
       // A query shows only which of its runs lack a group, so its figure would mislead.
       return cause.byMs === 0 || cause.isQueried
         ? `${its} points have arrived late`
-        : `${its} points are ${spanWords(cause.byMs)} late`;
+        : `${its} points are ${spanWords(cause.byMs)} late, or have stopped`;
     case 'times':
       return cause.by === 'align'
         ? 'without align(), the members test at other times'

@@ -22,8 +22,8 @@ export interface Claim extends Pick<ViewGroup, 'id' | 'key' | 'tags' | 'name'> {
   readonly group: ViewGroup | undefined;
   /** Its worst open alert. */
   readonly alert: Firing | undefined;
-  /** How many different IDs it has open. */
-  readonly alertCount: number;
+  /** The different IDs that it has open, worst first. */
+  readonly alertIds: readonly string[];
   /** The members' level, or the replay's if there is no record. Undefined for OK. */
   readonly level: RaisedLevel | undefined;
   readonly sinceMs: number;
@@ -90,7 +90,7 @@ function urgency({ group, level, cause }: Claim): number {
 function replayedClaim(group: ViewGroup): Claim {
   const { id, key, tags, name, value, raised } = group;
   const levels = { level: raised?.level, replayed: raised?.level, sinceMs: raised?.fromMs ?? 0 };
-  const untested = { alert: undefined, alertCount: 0, tested: undefined, cause: undefined, sharers: 0 };
+  const untested = { alert: undefined, alertIds: [], tested: undefined, cause: undefined, sharers: 0 };
   return { id, key, tags, name, group, value, ...levels, ...untested, verdict: 'untested' };
 }
 
@@ -156,7 +156,7 @@ function strayClaim(alert: Firing, name: string, record: RuleRecord, view: RuleV
     tags,
     name,
     alert,
-    alertCount: 1,
+    alertIds: [id],
     level,
     sinceMs,
     tested,
@@ -182,7 +182,7 @@ function testedClaim(evidence: Evidence, group: ViewGroup | undefined, record: R
     name,
     group,
     alert,
-    alertCount: new Set(open.map(({ id }) => id)).size,
+    alertIds: [...new Set(open.map(({ id }) => id))],
     level: alert?.level,
     sinceMs: start?.sinceMs ?? 0,
     value: group?.value ?? null,

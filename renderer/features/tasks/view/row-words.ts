@@ -5,7 +5,7 @@ import type { Cause } from '../../../shared/rule-view/causes.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { changeWords, otherSpellWords } from '../../../shared/rule-view/effect-words.ts';
 import { levelWords, spanWords, thresholdWords, valueWords } from '../../../shared/rule-view/view-words.ts';
-import { capital, counted, hourMinute, startTime } from '../../../state/selectors/words.ts';
+import { capital, counted, hourMinute, listed, startTime } from '../../../state/selectors/words.ts';
 
 /** A row's remark: `strong` in the colour of `level`, and then `text`. */
 export interface RowWords {
@@ -14,11 +14,13 @@ export interface RowWords {
   readonly text: string;
 }
 
+const mostIds = 10;
+
 export const sideOf = (isAbove: boolean): string => (isAbove ? 'above' : 'below');
 
 /** A `claim` has the members' level for a group (undefined for OK), and in `group` what the replay has found. */
 export function rowWords(claim: Claim, view: RuleView | undefined, nowMs: number): RowWords {
-  const { group, level, verdict, cause, alertCount, sharers } = claim;
+  const { group, level, verdict, cause, alertIds, sharers } = claim;
 
   const differsFromReplay = verdict === 'differs' && cause !== undefined;
   if (differsFromReplay) return differingWords(claim, cause, nowMs);
@@ -34,7 +36,7 @@ export function rowWords(claim: Claim, view: RuleView | undefined, nowMs: number
   const words = isRaised ? raisedWords(claim, group, view) : { text: calmText(group, view) };
   const remarks = [words.text];
   if (isRaised && sharers > 0) remarks.push(`one alert with ${counted(sharers, 'other group')}`);
-  if (alertCount > 1) remarks.push(counted(alertCount, 'alert'));
+  if (alertIds.length > 1) remarks.push(`${counted(alertIds.length, 'alert')}: ${listed(alertIds, { most: mostIds })}`);
 
   return { ...words, text: remarks.join('; ') };
 }
@@ -66,10 +68,16 @@ function levelSinceWords({ level, sinceMs }: Claim, nowMs: number, text: string)
   return { strong: `${capital(levelWords[level])} since ${startTime(sinceMs, nowMs)}`, level, text };
 }
 
-/** For a deadman, as in `silent for 48 s`. Null if the group sends, or the rule is no deadman. */
-export function silenceWords({ deadman }: ViewGroup, { toMs }: RuleView): string | null {
-  const sinceMs = deadman?.silentSinceMs ?? null;
-  return sinceMs === null ? null : `silent for ${spanWords(toMs - sinceMs)}`;
+/**
+ * For a plain deadman, as in `silent for 48 s`. Null if the group sends, and for any other rule. A late group looks
+ * silent in a replay, and only the level of a plain deadman shows that the members get nothing either.
+ */
+export function silenceWords(group: ViewGroup, { toMs }: RuleView): string | null {
+  const { silentSinceMs = null, isFiltered = false } = group.deadman ?? {};
+  if (silentSinceMs === null || !isPlainDeadman(group)) return null;
+
+  const state = isFiltered ? 'without a matching point' : 'silent';
+  return `${state} for ${spanWords(toMs - silentSinceMs)}`;
 }
 
 /** Whether the rule only asks if points come at all. A distance from its threshold of 0 then says nothing. */

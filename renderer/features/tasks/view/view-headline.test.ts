@@ -205,6 +205,39 @@ test('a deadman says for how long a host has been silent', () => {
   expect(rows).toEqual(['a: Silent for 5 min', 'b: 3 points in the last interval']);
 });
 
+test.for([
+  [`|where(lambda: "v" < 90)`, 'Without a matching point for 5 min'],
+  [`.where(lambda: "v" < 90)`, 'Without a matching point for 5 min'],
+  [`.where(lambda: "host" != 'c')`, 'Silent for 5 min'],
+])('a deadman after %s says: %s', ([filter, words]) => {
+  const { rows } = page(deadman.replace('\n', filter), {
+    at: aFallsSilent,
+    open: [firing('a', { sinceMs: minute(16) })],
+  });
+  expect(rows[0]).toBe(`a: ${words}`);
+});
+
+test('a deadman for too few points calls nobody silent, because a late host fires it too', () => {
+  const { rows } = page(deadman.replace('0.0', '2.0'), {
+    at: aFallsSilent,
+    open: [firing('a', { sinceMs: minute(16) })],
+  });
+  expect(rows[0]).toBe('a: 2 below crit, for 4 min');
+});
+
+test('a group with several open alerts names them', () => {
+  const { rows } = page("stream|from().measurement('cpu')" + alert('"v" > 50'), {
+    open: ['a', 'b', 'c'].map((id) => firing(id, { tags: {} })),
+  });
+  expect(rows).toEqual(['cpu: 47 above crit, for 14 min; 3 alerts: a, b and c']);
+});
+
+test('a series that lags is late, or has stopped', () => {
+  const aStops = (minutes) => ['cpu,host=b v=1', ...(minutes <= 15 ? ['cpu,host=a v=97'] : [])];
+  const { headline } = page(from + alert(), { at: aStops });
+  expect(headline).toContain('The replay differs for a, because its points are 5 min late, or have stopped.');
+});
+
 test('a deadman names no threshold of 0, with or without a record', () => {
   expect(page(deadman, { at: aFallsSilent, open: null }).headline).toBe(
     'a would be critical, because it has been silent for 5 min.',
