@@ -163,7 +163,7 @@ beforeAll(() => {
   return () => vi.unstubAllEnvs();
 });
 
-test('refused writers are named in a note, the log and a metric, without a password or an alert', async () => {
+test('refused writers show in a note and a metric, and only the log names them, without a password or an alert', async () => {
   const folder = await members.folder(cheap);
   user(folder, 'changeit\n', 'add', 'admin');
   user(folder, 'changeit\n', 'add', 'telegraf', '-permissions', 'WriteData:telegraf');
@@ -186,9 +186,7 @@ test('refused writers are named in a note, the log and a metric, without a passw
       code: 'write-logins-refused',
       impact: 'none',
       severity: 'none',
-      summary:
-        'writes were refused because of their login: a missing permission of the user telegraf, ' +
-        'a wrong password for the user telegraf, no valid login',
+      summary: 'writes were refused because of their login: a missing permission, no valid login',
     },
   ]);
   expect(await read('/metrics')).toMatch(/^kapacitor_writes_unauthorized_total 3$/m);

@@ -11,10 +11,17 @@ import type { Refusal } from '../users/permissions.ts';
 const recentMs = 300_000;
 const logPauseMs = 60_000;
 
+interface Cause {
+  /** For the log. It names only users that exist. Any other name may be a password, or a part of one. */
+  readonly logged: string;
+  /** For the note. Logins that may not list the users can read that, so it doesn't show who exists. */
+  readonly noted: string;
+}
+
 export class RefusedWriters {
   readonly #logger: Logger;
-  /** When each cause was last seen. There are at most two for each user, and two more. */
-  readonly #causes = new Map<string, number>();
+  /** Each cause, and when it was last seen. There are at most two for each user, and two more. */
+  readonly #causes = new Map<string, Cause & { readonly atMs: number }>();
   #count = 0;
   #loggedCount = 0;
   #quietUntilMs = Number.NEGATIVE_INFINITY;
@@ -27,14 +34,15 @@ export class RefusedWriters {
     // The member could not check that login, so it may be right.
     if (refusal.status === 503) return;
 
+    const cause = causeOf(refusal);
     this.#count++;
-    this.#causes.set(causeOf(refusal), nowMs);
+    this.#causes.set(cause.logged, { ...cause, atMs: nowMs });
     if (nowMs < this.#quietUntilMs) return;
 
     this.#logger.error(
       'refused writes because of their login',
       ['count', this.#count - this.#loggedCount],
-      ['logins', this.#recentCauses(nowMs).join(', ')],
+      ['logins', this.#recentCauses('logged', nowMs).join(', ')],
       ['last_host', host],
     );
     this.#loggedCount = this.#count;
@@ -42,7 +50,7 @@ export class RefusedWriters {
   }
 
   warnings(nowMs: number): readonly Warning[] {
-    const causes = this.#recentCauses(nowMs);
+    const causes = this.#recentCauses('noted', nowMs);
     if (causes.length === 0) return [];
 
     return [finding('write-logins-refused', [], `writes were refused because of their login: ${fewNames(causes)}`)];
@@ -53,18 +61,20 @@ export class RefusedWriters {
   }
 
   /** In the order of the alphabet, so that all members say the same. */
-  #recentCauses(nowMs: number): readonly string[] {
-    const recent = [...this.#causes].filter(([, atMs]) => nowMs - atMs < recentMs);
-    return recent.map(([cause]) => cause).sort();
+  #recentCauses(wording: keyof Cause, nowMs: number): readonly string[] {
+    const recent = [...this.#causes.values()].filter(({ atMs }) => nowMs - atMs < recentMs);
+    const texts = new Set(recent.map((cause) => cause[wording]));
+    return [...texts].sort();
   }
 }
 
-/** It names only users that exist. Any other name may be a password, or a part of one. */
-function causeOf({ login, wrongLogin }: Refusal): string {
-  if (login !== undefined) return `a missing permission of the user ${login}`;
-  if (wrongLogin === undefined) return 'no valid login';
+const noLogin = 'no valid login';
+const wrongToken = "a subscription's wrong token";
 
-  return wrongLogin.kind === 'password'
-    ? `a wrong password for the user ${wrongLogin.user}`
-    : "a subscription's wrong token";
+function causeOf({ login, wrongLogin }: Refusal): Cause {
+  if (login !== undefined)
+    return { logged: `a missing permission of the user ${login}`, noted: 'a missing permission' };
+  if (wrongLogin === undefined) return { logged: noLogin, noted: noLogin };
+  if (wrongLogin.kind !== 'password') return { logged: wrongToken, noted: wrongToken };
+  return { logged: `a wrong password for the user ${wrongLogin.user}`, noted: noLogin };
 }
