@@ -7,6 +7,7 @@ import { HandlerRunner } from './handlers.ts';
 import type { HandlerPorts } from './ports.ts';
 
 const file = `
+data_dir = "/data"
 [slack]
   enabled = true
   url = "http://chat/hook"
