@@ -59,7 +59,9 @@ async function add(context: CommandContext, rpc: string): Promise<void> {
   if (answer['was-already-there'] === true) warn(`nothing was changed, because ${rpc} is already a member`);
   const setAside = answer['handlers-set-aside'];
   if (Array.isArray(setAside))
-    warn(`the cluster already has handlers with these IDs, so those of ${rpc} are not used: ${setAside.join(', ')}`);
+    warn(
+      `the cluster already has handlers with these IDs, or has deleted them, so those of ${rpc} are not used: ${setAside.join(', ')}`,
+    );
 }
 
 async function remove(context: CommandContext, id: string): Promise<void> {

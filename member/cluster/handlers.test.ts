@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ok } from '../base/result.ts';
 import type { HandlerChange } from './cluster-io.ts';
+import { definitionDigest, mostReplaced } from './replaced-definitions.ts';
 import type { HandlerDefinition } from './table-entry.ts';
 import { CoreWorld, type CoreBox, type CoreOverrides } from './testing/core-world.ts';
 
@@ -309,5 +310,64 @@ describe('standalone handlers', () => {
     world.runFor(35_000);
     expect([b, c].map((box) => box.up.handlers().length)).toEqual([400, 400]);
     expect(largest).toBeLessThanOrEqual(1024 * 1024);
+  });
+});
+
+describe('D52: the definitions that the API has replaced', () => {
+  const digests = (...kinds: string[]) => kinds.map((kind) => definitionDigest(definition('x', kind)));
+  const replaced = (box: CoreBox) => box.up.replacedByApi('cpu', 'x');
+  const byFile = (wanted: HandlerChange) => change({ ...wanted, isFromFile: true });
+
+  test('reach every member, and outlast a deletion and a restart', () => {
+    const world = new CoreWorld();
+    const { a, b, c } = three(world);
+    world.ask(a, byFile(create('x')));
+    expect(replaced(b)).toEqual([]);
+
+    world.ask(b, change(replace('x', 'post')));
+    world.ask(c, change(remove('x')));
+    world.crash(a);
+    for (const box of [world.start('a'), b, c]) expect(replaced(box)).toEqual(digests('log', 'post'));
+  });
+
+  test.for([
+    ['changed', replace('x', 'post'), replace('x', 'tcp')],
+    ['removed after the handler was deleted', remove('x'), remove('x')],
+  ])('are forgotten when the file is %s', ([, edit, fileChange]) => {
+    const world = new CoreWorld();
+    const { a, b, c } = three(world);
+    world.ask(a, byFile(create('x')));
+    world.ask(b, change(edit));
+    expect(replaced(c)).toEqual(digests('log'));
+
+    world.ask(a, byFile(fileChange));
+    expect([a, b, c].map(replaced)).toEqual([[], [], []]);
+  });
+
+  test("keep the file's definition and the latest ones when the list is full", () => {
+    const world = new CoreWorld();
+    const { a, c } = three(world);
+    const kinds = Array.from({ length: 20 }, (_, index) => `kind${index}`);
+    world.ask(a, byFile(create('x')));
+    for (const kind of kinds) world.ask(a, change(replace('x', kind)));
+
+    expect(replaced(c)).toEqual(digests('log', ...kinds.slice(-mostReplaced, -1)));
+  });
+
+  test('keep a new member from reviving a deleted handler, but not from bringing another version', () => {
+    const world = new CoreWorld();
+    const { a, b } = three(world);
+    const d = world.start('d');
+    for (const id of ['x', 'y']) {
+      world.ask(a, byFile(create(id)));
+      world.ask(a, change(remove(id)));
+    }
+    for (const wanted of [create('x'), create('y', 'tcp')]) world.ask(d, byFile(wanted));
+
+    const reply = world.ask(b, { kind: 'add-member', rpc: d.rpc });
+    world.runFor(35_000);
+    expect(reply).toMatchObject({ value: { handlersSetAside: ['cpu/x'] } });
+    expect([a, d].map(held)).toEqual(['y=tcp', 'y=tcp']);
+    expect(d.observations).toContainEqual(expect.objectContaining({ reason: 'it was deleted in the cluster' }));
   });
 });
