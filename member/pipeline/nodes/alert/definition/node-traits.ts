@@ -2,11 +2,9 @@
 import type { Millis } from '../../../../base/deadline.ts';
 import type { GlobalHandler } from '../../../environment.ts';
 import { ancestorsOf } from '../../../graph/walk.ts';
+import { getsWrittenPoints } from '../../../graph/written-points.ts';
 import { WindowNode } from '../../window.ts';
 import type { AlertNode } from '../alert.ts';
-
-/** The nodes whose results come at a pace that may differ between members. */
-const periodicKinds: ReadonlySet<string> = new Set(['window', 'stats', 'batch']);
 
 export interface AlertTraits {
   /** The name of the `stats` node that all of this node's points come from. Undefined if there is no such node. */
@@ -47,6 +45,6 @@ export function traitsOf(node: AlertNode, globals: readonly GlobalHandler[]): Al
     isStateChangesOnly,
     repeatEveryNs: node.stateChangesIntervalNs,
     sendsOnce: isStateChangesOnly && node.stateChangesIntervalNs === 0n,
-    reportsPoints: !isStateChangesOnly && !above.some(({ kind }) => periodicKinds.has(kind)),
+    reportsPoints: !isStateChangesOnly && getsWrittenPoints(node),
   };
 }
