@@ -1,0 +1,130 @@
+/**
+ * Says when a query's runs are due. Only the query's machine and its parts call it. Names that end in `Ns` are of the wall
+ * clock, since 1970. Those that end in `Ms` are of the monotonic clock, or durations.
+ */
+import { never, type Millis } from '../../../base/deadline.ts';
+import { nextTick, truncateNs } from '../../engine/times.ts';
+import type { PipelineEnvironment } from '../../environment.ts';
+import type { Schedule } from './schedule.ts';
+
+/**
+ * The system clock may be changed while the node waits for the next run, so the clock is checked at least this often.
+ */
+const longestWaitMs = 60_000;
+/** How often a held query looks whether the member knows the cluster's time again. */
+const holdMs = 10;
+
+export interface Timing {
+  /** 0 for a cron schedule. */
+  readonly everyNs: bigint;
+  readonly isAligned: boolean;
+}
+
+export class QueryTimer {
+  readonly #environment: PipelineEnvironment;
+  readonly #schedule: Schedule;
+  readonly #everyNs: bigint;
+  #isAligned: boolean;
+  #deadline: Millis = never;
+  /** When the next run is due. Undefined if runs simply repeat at a fixed interval. */
+  #dueNs: bigint | undefined;
+  #heldUntilMs: Millis = 0;
+  /** When the next run was scheduled, if the member did not know the cluster's time then. */
+  #scheduledEarlyMs: Millis | undefined;
+  #cronIntervalMs: Millis | undefined;
+
+  constructor(environment: PipelineEnvironment, { everyNs, isAligned }: Timing, schedule: Schedule) {
+    this.#environment = environment;
+    this.#schedule = schedule;
+    this.#everyNs = everyNs;
+    this.#isAligned = isAligned;
+  }
+
+  /** Whether runs are due at the multiples of `every`. */
+  get isAligned(): boolean {
+    return this.#isAligned && this.#everyNs !== 0n;
+  }
+
+  /** When to call `takeDue` next. */
+  get deadline(): Millis {
+    return this.#scheduledEarlyMs === undefined ? Math.max(this.#deadline, this.#heldUntilMs) : this.#heldUntilMs;
+  }
+
+  start(): void {
+    this.#plan();
+  }
+
+  stop(): void {
+    this.#scheduledEarlyMs = undefined;
+    this.#deadline = never;
+  }
+
+  /** Returns the time of the run that must be made now, if there is one. */
+  takeDue(nowMs: Millis): bigint | undefined {
+    if (nowMs < this.deadline || this.#hold()) return undefined;
+    if (this.#scheduledEarlyMs !== undefined) return void this.#plan(nowMs - this.#scheduledEarlyMs);
+
+    const everyNs = this.#everyNs;
+    const dueNs = this.#dueNs;
+    const wallNs = this.#environment.clock.wallNs();
+    if (dueNs === undefined) {
+      this.#deadline = nextTick(this.#deadline, this.intervalMs(), nowMs);
+      return wallNs;
+    }
+
+    // The clock was set back. Waiting for the old time would leave the data unwatched until then.
+    if (everyNs !== 0n && dueNs - wallNs > everyNs) return void this.#plan();
+    if (wallNs < dueNs) return void this.#waitUntil(dueNs, wallNs);
+
+    const alignedNs = everyNs === 0n ? dueNs : truncateNs(wallNs, everyNs);
+    this.#plan();
+    return alignedNs > dueNs ? alignedNs : dueNs;
+  }
+
+  /** For a cron schedule, this is the time between its first two runs. */
+  intervalMs(): Millis {
+    if (this.#everyNs !== 0n) return Number(this.#everyNs) / 1e6;
+    if (this.#cronIntervalMs !== undefined) return this.#cronIntervalMs;
+
+    const firstNs = this.#schedule.next(this.#environment.clock.wallNs());
+    this.#cronIntervalMs = firstNs === undefined ? 0 : (this.msToRunAfter(firstNs) ?? 0);
+    return this.#cronIntervalMs;
+  }
+
+  /** Undefined after the last run of a cron schedule. */
+  msToRunAfter(tickNs: bigint): Millis | undefined {
+    const nextNs = this.#everyNs === 0n ? this.#schedule.next(tickNs) : tickNs + this.#everyNs;
+    return nextNs === undefined ? undefined : Number(nextNs - tickNs) / 1e6;
+  }
+
+  /** A run that has become due in the last `heldMs` is not skipped. */
+  #plan(heldMs: Millis = 0): void {
+    const { clock } = this.#environment;
+    const everyNs = this.#everyNs;
+    if (everyNs !== 0n && !this.#isAligned) {
+      this.#deadline = clock.monotonicMs() + this.intervalMs();
+      return;
+    }
+
+    this.#scheduledEarlyMs = this.#hold() ? clock.monotonicMs() : undefined;
+    const wallNs = clock.wallNs();
+    const afterNs = wallNs - BigInt(Math.floor(heldMs)) * 1_000_000n;
+    this.#dueNs = everyNs === 0n ? this.#schedule.next(afterNs) : truncateNs(afterNs, everyNs) + everyNs;
+    if (this.#dueNs === undefined) this.#deadline = never;
+    else this.#waitUntil(this.#dueNs, wallNs);
+  }
+
+  /** A query from a wrong clock would read another period. Returns true if the node must wait (rule D45). */
+  #hold(): boolean {
+    const { clock, live } = this.#environment;
+    if (live === undefined || live.cluster.isTimeDecided()) return false;
+
+    this.#heldUntilMs = clock.monotonicMs() + holdMs;
+    return true;
+  }
+
+  #waitUntil(dueNs: bigint, wallNs: bigint): void {
+    const waitMs = Math.min(Number(dueNs - wallNs) / 1e6, longestWaitMs);
+    this.#deadline = this.#environment.clock.monotonicMs() + waitMs;
+  }
+}
