@@ -81,6 +81,7 @@ class FakeMember {
       logger,
       retryMs: 1_000,
       onDeleted: () => undefined,
+      isRunning: () => true,
       tasks: {
         catalog: () => this.catalog,
         replaceTask: (id, body) =>
@@ -97,6 +98,7 @@ class FakeMember {
       topics: {
         handlers: {
           list: () => [],
+          replacedByApi: () => [],
           get: (topic, id) => this.specs.get(`${topic}/${id}`),
           create: (spec) => set('create handler', spec),
           replace: (_topic, _id, spec) => set('replace handler', spec),
@@ -112,6 +114,7 @@ class FakeMember {
             : err(`unsupported action kind "${kind}"`),
       },
       store: {
+        row: () => undefined,
         rows: () => [...this.rows],
         commit: async ({ writes }) => {
           for (const { key, value } of writes) {
