@@ -51,3 +51,13 @@ export function scheduleAttempt(delivery: Delivery, atMs: Millis): void {
 export function approve(delivery: Delivery, previousLevel: Level): void {
   delivery.previousLevel = previousLevel;
 }
+
+/** The handler gets this OK only later, because that task holds its ID (rule D54). */
+export function postpone(delivery: Delivery, task: string): void {
+  delivery.waitsFor = task;
+}
+
+/** No more OKs go before this page (rule D54). */
+export function noteLed(page: Delivery): void {
+  page.wasLed = true;
+}

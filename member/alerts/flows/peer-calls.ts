@@ -21,6 +21,7 @@ import {
   takePublications,
   takeSilences,
   takeTells,
+  takeWaitingOks,
 } from '../peers/batches.ts';
 import { call, callTimeoutMs, timeoutMs } from '../peers/calls.ts';
 import { isCatchingUp } from '../peers/catching-up.ts';
@@ -28,6 +29,7 @@ import { publishAtMs, releaseSpares, tellAtMs } from '../peers/queues.ts';
 import type { Call, Peer, PeersState } from '../peers/state.ts';
 import { datedCopy } from '../publishing/outbox.ts';
 import type { OutboxState } from '../publishing/state.ts';
+import { newsBytes, newsOf } from '../shared-ids/copies.ts';
 import { recordsFor } from '../silences/book.ts';
 import type { SilencesState } from '../silences/state.ts';
 import { ageMs } from '../step/age.ts';
@@ -80,9 +82,10 @@ function sendPublications(state: OutboxState, out: Outgoing, peer: Peer): void {
   out.now(call(state, details, message, timeoutMs(state, peer, bytes)));
 }
 
-/** One call carries completions, the progress of pending events, notes of the history and held events. */
+/** One call carries completions, the progress of pending events, notes of the history, held events and waiting OKs. */
 function sendCompletions(state: SilencesState, out: Outgoing, peer: Peer): void {
   const held = takeHeld(peer, (publication) => findHeld(state, publication));
+  const waiting = takeWaitingOks(peer, (name) => newsBytes(state, name));
   const bytesOf = (key: string): number => {
     const texts = state.pending.get(key)?.publication ?? registerOfCompleted(state, state.completed.get(key));
     return completionBytes + (texts === null ? 0 : texts.message.length + texts.details.length);
@@ -104,12 +107,29 @@ function sendCompletions(state: SilencesState, out: Outgoing, peer: Peer): void 
   }
 
   const notes = takeNotes(peer);
-  if (completions.length + progress.length + notes.entries.length + held.entries.length === 0) return;
+  const waitingOks = waiting.entries.flatMap((name) => newsOf(state, name) ?? []);
+  const parts = [completions, progress, notes.entries, held.entries, waitingOks];
+  if (parts.every(({ length }) => length === 0)) return;
 
   const { id: to, halvings } = peer;
-  const details: Call = { kind: 'completions', to, keys, notes: notes.entries, held: held.entries, halvings };
+  const details: Call = {
+    kind: 'completions',
+    to,
+    keys,
+    notes: notes.entries,
+    held: held.entries,
+    waitingOks: waiting.entries,
+    halvings,
+  };
   const steady = [...new Set(completions.map(({ topic }) => topic))].filter((topic) => isSteady(state, topic));
-  const news = { kind: 'completions', completions, progress, notes: notes.entries, steady } as const;
+  const news = {
+    kind: 'completions',
+    completions,
+    progress,
+    notes: notes.entries,
+    steady,
+    ...(waitingOks.length > 0 && { waitingOks }),
+  } as const;
 
   // Without their silences, the peer would release the events.
   const message: PeerRequest =
@@ -118,7 +138,9 @@ function sendCompletions(state: SilencesState, out: Outgoing, peer: Peer): void 
       : { ...news, held: held.entries.map(toWireHeld), silences: recordsFor(state, held.entries) };
 
   out.flush();
-  out.afterDisk(call(state, details, message, timeoutMs(state, peer, bytes + notes.bytes + held.bytes)));
+  out.afterDisk(
+    call(state, details, message, timeoutMs(state, peer, bytes + notes.bytes + held.bytes + waiting.bytes)),
+  );
 }
 
 /** Another owner gets each handler's progress. Any other member gets only the alert's new level. */

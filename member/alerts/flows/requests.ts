@@ -19,6 +19,7 @@ import { hear, noteRequest, noteStall } from '../peers/contact.ts';
 import { noteFailedCall } from '../peers/reachability.ts';
 import type { Peer } from '../peers/state.ts';
 import { acknowledged } from '../publishing/outbox.ts';
+import { receiveWaitingOk, shareWaitingOks } from '../shared-ids/copies.ts';
 import { mergeRecords, shareRecords } from '../silences/book.ts';
 import { receiveHeld } from '../silences/held-event-sharing.ts';
 import type { CallResult } from '../step/alerts-io.ts';
@@ -48,6 +49,7 @@ export function answer(context: StepContext<SyncState>, from: MemberId, request:
     case 'completions':
       mergeRecords(context, request.silences ?? [], from);
       for (const one of request.held ?? []) receiveHeld(context, fromWireHeld(one), from);
+      for (const news of request.waitingOks ?? []) receiveWaitingOk(context, news, from);
       for (const { register, ...completion } of request.completions) {
         noteHeadway(state, from, completion.topic, completion.key, request.steady?.includes(completion.topic) === true);
         receiveCompletion(context, completion, register);
@@ -64,7 +66,10 @@ export function answer(context: StepContext<SyncState>, from: MemberId, request:
     case 'sync':
       // A member that has just started asks for a sync. It should get the events that it has missed before any new one.
       if (peer !== undefined) resume(state, peer);
-      if (request.after === null && request.resume === null) shareRecords(state, from);
+      if (request.after === null && request.resume === null) {
+        shareRecords(state, from);
+        if (peer !== undefined) shareWaitingOks(state, peer);
+      }
       return answerSync(state, request, from);
     default:
       return unreachable(request);

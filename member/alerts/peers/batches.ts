@@ -8,6 +8,7 @@ import { heldRowKey, type Held } from '../model/copy.ts';
 import { noteBytes, type Note } from '../model/notes.ts';
 import type { Publication } from '../model/publication.ts';
 import { publicationBytes } from '../model/size.ts';
+import type { WaitingOkName } from '../wire/messages.ts';
 import type { Peer } from './state.ts';
 
 /** Limits for one call. An entry that exceeds the size limit is sent on its own. */
@@ -52,12 +53,23 @@ export function takeHeld(peer: Peer, currentOf: (publication: Publication) => He
   return batch;
 }
 
-/** None while held events wait, because those go first. */
-export function takeTells(peer: Peer, bytesOf: (key: string) => number): Batch<string> {
-  return takeBatch(peer, peer.held.size > 0 ? [] : peer.tells, bytesOf, completionsBatch);
+export function waitingOkKey({ key, handler }: WaitingOkName): string {
+  return `${handler} ${key}`;
 }
 
-/** Call this after `takeHeld` and `takeTells`. */
+export function takeWaitingOks(peer: Peer, bytesOf: (name: WaitingOkName) => number): Batch<WaitingOkName> {
+  const batch = takeBatch(peer, [...peer.waitingOks.values()], bytesOf, completionsBatch);
+  for (const name of batch.entries) peer.waitingOks.delete(waitingOkKey(name));
+  return batch;
+}
+
+/** None while held events or waiting OKs are queued, because those go first. */
+export function takeTells(peer: Peer, bytesOf: (key: string) => number): Batch<string> {
+  const mustWait = peer.held.size + peer.waitingOks.size > 0;
+  return takeBatch(peer, mustWait ? [] : peer.tells, bytesOf, completionsBatch);
+}
+
+/** Call this after the three above. */
 export function takeNotes(peer: Peer): Batch<Note> {
   const batch = takeBatch(peer, peer.notes, noteBytes, completionsBatch);
   if (!hasNews(peer)) peer.tellAtMs = never;
@@ -107,6 +119,6 @@ function takeBatch<Entry>(
 }
 
 /** Whether anything waits for the next call with completions. */
-export function hasNews({ tells, notes, held }: Peer): boolean {
-  return tells.length + notes.length + held.size > 0;
+export function hasNews({ tells, notes, held, waitingOks }: Peer): boolean {
+  return tells.length + notes.length + held.size + waitingOks.size > 0;
 }

@@ -8,6 +8,7 @@ import { heldRowKey } from '../model/copy.ts';
 import type { AlertsOutput } from '../step/alerts-io.ts';
 import type { StepState } from '../step/state.ts';
 import type { PeerRequest } from '../wire/messages.ts';
+import { waitingOkKey } from './batches.ts';
 import { waitMs } from './batching.ts';
 import { isStarved } from './starvation.ts';
 import { firstBackoffMs, type Call, type Peer, type PeersState, type RunningCall } from './state.ts';
@@ -53,7 +54,7 @@ function noteCall(state: PeersState, peer: Peer, details: Call): void {
     peer.publishAtMs = state.nowMs + waitMs(state, 'publish');
   } else if (details.kind === 'completions') {
     peer.isTelling = true;
-    if (details.keys.length + details.held.length > 0) peer.lastTellMs = state.nowMs;
+    if (details.keys.length + details.held.length + details.waitingOks.length > 0) peer.lastTellMs = state.nowMs;
   } else if (details.kind === 'ask') peer.askCalls++;
 }
 
@@ -117,6 +118,7 @@ export function peerFailed(state: StepState, peer: Peer, failed: Call, isRejecte
   if (failed.kind === 'completions' && !isRejected) {
     peer.notes.unshift(...failed.notes);
     for (const one of failed.held) peer.held.set(heldRowKey(one.publication), one);
+    for (const name of failed.waitingOks) peer.waitingOks.set(waitingOkKey(name), name);
   }
 
   if (failed.kind === 'publications') {

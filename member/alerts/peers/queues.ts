@@ -8,7 +8,8 @@ import { heldRowKey, type EventCopy, type Held } from '../model/copy.ts';
 import type { Note } from '../model/notes.ts';
 import type { Publication } from '../model/publication.ts';
 import type { StepState } from '../step/state.ts';
-import { batchLimit, hasNews } from './batches.ts';
+import type { WaitingOkName } from '../wire/messages.ts';
+import { batchLimit, hasNews, waitingOkKey } from './batches.ts';
 import { waitMs } from './batching.ts';
 import type { Peer, PeersState } from './state.ts';
 
@@ -102,6 +103,16 @@ export function queueNote(state: PeersState, peer: Peer, note: Note): void {
 export function queueHeld(state: PeersState, peer: Peer, one: Held): void {
   // A peer that is away for long gets the rest when it syncs.
   if (peer.held.size < tellLimit || peer.failing === null) peer.held.set(heldRowKey(one.publication), one);
+  peer.tellAtMs = Math.min(peer.tellAtMs, peer.lastTellMs + waitMs(state, 'tellOwner'));
+}
+
+/** A peer that is away for long misses the oldest. Its keepers tell it of those that still wait when it syncs. */
+export function queueWaitingOk(state: PeersState, peer: Peer, name: WaitingOkName): void {
+  const { waitingOks } = peer;
+  const [oldest] = waitingOks.keys();
+  if (oldest !== undefined && waitingOks.size >= tellLimit && peer.failing !== null) waitingOks.delete(oldest);
+
+  waitingOks.set(waitingOkKey(name), name);
   peer.tellAtMs = Math.min(peer.tellAtMs, peer.lastTellMs + waitMs(state, 'tellOwner'));
 }
 

@@ -8,6 +8,7 @@ import type { Held } from '../model/copy.ts';
 import type { Note } from '../model/notes.ts';
 import type { MembersView } from '../step/alerts-io.ts';
 import type { StepState } from '../step/state.ts';
+import type { WaitingOkName } from '../wire/messages.ts';
 
 export interface PeersState extends StepState {
   /** All other members that have not been removed, including dead ones. */
@@ -76,6 +77,8 @@ export interface Peer {
   readonly notes: Note[];
   /** The held events to send, by `heldRowKey`. They go ahead of the completions, which may have caused them. */
   readonly held: Map<string, Held>;
+  /** The waiting OKs to tell of. They go ahead of the completions too. */
+  readonly waitingOks: Map<string, WaitingOkName>;
   /** After a failed call, the queues wait until this time. Only questions don't. */
   retryAtMs: Millis;
   /** The pause after the next failure. It doubles with each one, and a success resets it. */
@@ -118,6 +121,7 @@ export type Call = { readonly to: MemberId } & (
       readonly keys: readonly string[];
       readonly notes: readonly Note[];
       readonly held: readonly Held[];
+      readonly waitingOks: readonly WaitingOkName[];
       readonly halvings: number;
     }
   | { readonly kind: 'ask'; readonly keys: readonly string[]; readonly sentMs: Millis }
@@ -147,6 +151,7 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
     silences: new Set(),
     notes: [],
     held: new Map(),
+    waitingOks: new Map(),
     retryAtMs: nowMs,
     backoffMs: firstBackoffMs,
     halvings: 0,

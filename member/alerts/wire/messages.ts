@@ -62,6 +62,23 @@ export type CompletionsRequest = {
   readonly steady?: readonly string[];
   /** Events that are held back. `silences` then has those that hold them. */
   readonly held?: readonly WireHeld[];
+  /** Members before 1.0 neither send nor read it. */
+  readonly waitingOks?: readonly WaitingOkNews[];
+};
+
+/** Names an OK that waits for another rule (rule D54): its alert's ID, its event's key and its handler's ID. */
+export type WaitingOkName = { readonly event: string; readonly key: string; readonly handler: string };
+
+/** The sender keeps this OK. `ok` is null once it waits no longer. */
+export type WaitingOkNews = WaitingOkName & { readonly ok: WireWaitingOk | null };
+
+/** See `WaitingFacts`. */
+export type WireWaitingOk = {
+  readonly publication: WirePublication;
+  readonly previousLevel: Level;
+  readonly sinceWallMs: number;
+  readonly places: readonly string[];
+  readonly isRestated: boolean;
 };
 
 /** See `Held`. */

@@ -1,0 +1,77 @@
+/**
+ * Sends a waiting OK right before a new fault's page, in the page's queue (rule D54). A pager rings only for a new
+ * incident, so the page would otherwise go unheard. Such an OK is a *lead*.
+ */
+import { noteLed } from '../delivery/changes.ts';
+import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';
+import { queueBefore, queueLocal, type LocalFacts } from '../delivery/local-deliveries.ts';
+import { waitingOksOf, type WaitingOk } from '../delivery/waiting-oks.ts';
+import type { Publication } from '../model/publication.ts';
+import type { PlacedState } from '../model/register.ts';
+import { isAbove } from '../model/roster.ts';
+import { sourceBefore } from '../ownership/deduplication-facts.ts';
+import { isSameReceiver } from '../ownership/holders.ts';
+import { pendingOf } from '../ownership/pending.ts';
+import type { OwnershipState } from '../ownership/state.ts';
+import type { StepContext } from '../step/state.ts';
+import { endWait } from './copies.ts';
+import { sendRestated, waitedFacts } from './own-deliveries.ts';
+
+/** Call this right before a page that only this member has is queued. `before` is the last event of its source. */
+export function leadLocalPage(
+  context: StepContext<OwnershipState>,
+  queue: HandlerQueue,
+  page: Publication,
+  before: PlacedState | undefined,
+): void {
+  for (const lead of leadsOf(context.state, queue, page, before)) {
+    queueLocal(context, queue, lead);
+    endWaitOf(context, queue, lead);
+  }
+}
+
+/** Returns true if an OK now goes first. It still counts as waiting, because another owner may take the page over. */
+export function leadSharedPage({ state }: StepContext<OwnershipState>, page: Delivery): boolean {
+  const { publication, alertQueue, tries, timeouts, wasLed, isOvertaken } = page;
+  const mayHaveArrived = tries > 0 || timeouts > 0;
+  if (mayHaveArrived || wasLed || isOvertaken || !state.waitingOks.has(publication.event)) return false;
+
+  const leads = leadsOf(state, alertQueue.queue, publication, sourceBefore(state, pendingOf(page)));
+  for (const lead of leads) queueBefore(state, page, lead);
+  return leads.length > 0;
+}
+
+/** Call this when the handler is done with a delivery, unless that was late. */
+export function finishLead(context: StepContext<OwnershipState>, lead: Delivery): void {
+  if (lead.leadsTo === null) return;
+
+  noteLed(lead.leadsTo);
+  endWaitOf(context, lead.alertQueue.queue, lead);
+}
+
+/** Call this when an attempt has ended. If this member was stalled, its OK may have arrived after another owner's page. */
+export function pageAgainIfOvertaken(context: StepContext<OwnershipState>, { leadsTo, alertQueue }: Delivery): void {
+  if (leadsTo !== null && leadsTo.status !== 'queued')
+    sendRestated(context, alertQueue.queue, leadsTo.publication, 'OK');
+}
+
+function leadsOf(
+  state: OwnershipState,
+  { spec, prepared }: HandlerQueue,
+  page: Publication,
+  before: PlacedState | undefined,
+): readonly LocalFacts[] {
+  const { event, level, kind, replay } = page;
+  // A replay has its own queue, and the other two only say a level again.
+  if (replay !== null || kind === 'resent' || kind === 'correction') return [];
+  if (!isAbove(level, 'INFO') || prepared.effect.kind !== 'send') return [];
+  if (!isAbove(level, before?.level ?? 'OK')) return [];
+
+  const due = waitingOksOf(state, event).filter((waiting) => isSameReceiver(waiting.spec, spec));
+  return due.map((waiting) => ({ ...waitedFacts(state, waiting), purpose: 'lead' }));
+}
+
+function endWaitOf(context: StepContext<OwnershipState>, { spec }: HandlerQueue, { ref }: Pick<Delivery, 'ref'>): void {
+  const isSent = (waiting: WaitingOk): boolean => waiting.key === ref.key && isSameReceiver(waiting.spec, spec);
+  for (const waiting of waitingOksOf(context.state, ref.event).filter(isSent)) endWait(context, waiting);
+}

@@ -1,0 +1,103 @@
+/**
+ * Makes an OK wait while another rule holds its ID at the same receiver (rule D54). The topic takes the OK as usual, and
+ * only the one delivery waits. No other level ever waits.
+ *
+ * `waitForHolder` is asked before each delivery. `leading.ts` and `review.ts` end a wait in other ways.
+ */
+import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';
+import { waitingOksOf } from '../delivery/waiting-oks.ts';
+import { sourceOf } from '../model/event-key.ts';
+import type { Level, Publication } from '../model/publication.ts';
+import { isAbove } from '../model/roster.ts';
+import { feedsOf, isSameReceiver, isSelected, worstHolder, type Feed } from '../ownership/holders.ts';
+import type { SeenState } from '../ownership/seen.ts';
+import type { OwnershipState } from '../ownership/state.ts';
+import type { StepContext } from '../step/state.ts';
+import { findHead, headsOf } from '../topics/topics.ts';
+import { beginWait, endWait } from './copies.ts';
+import { sendWaited } from './own-deliveries.ts';
+import { endsWholeId } from './receivers.ts';
+
+/** An event that a handler is about to get. */
+export interface Due {
+  readonly key: string;
+  readonly publication: Publication;
+  readonly previousLevel: Level;
+  /** If the owners share the event, the handler's deliveries with its ID. Otherwise null. */
+  readonly backlog: readonly Delivery[] | null;
+}
+
+/** Returns the task that the event now waits for, or undefined if the handler must get it. */
+export function waitForHolder(context: StepContext<OwnershipState>, queue: HandlerQueue, due: Due): string | undefined {
+  const { state } = context;
+  const { spec, isInline, prepared } = queue;
+  const { key, publication, previousLevel, backlog } = due;
+  const { event, level, task, isCleared } = publication;
+  if (level !== 'OK' || task === '' || prepared.effect.kind !== 'send') return undefined;
+
+  const feeds = feedsOf(state, spec, event);
+  const holder = isCleared ? undefined : holdingTask(state, queue, feeds, due);
+  if (holder !== undefined && !endsWholeId(spec, publication)) return undefined;
+
+  endEarlierWaits(context, queue, publication, holder !== undefined);
+  if (holder === undefined) return undefined;
+
+  const heads = feeds.flatMap(({ topic }) => headsOf(topic, event));
+  beginWait(context, {
+    key,
+    spec,
+    isInline,
+    isShared: backlog !== null,
+    // A replay's events have their own queue, in which this OK could end a later page.
+    publication: { ...publication, replay: null },
+    previousLevel,
+    sinceWallMs: heads.reduce((latestMs, head) => Math.max(latestMs, head.updatedWallMs), state.wallMs),
+    places: heads.map(({ placeNs }) => String(placeNs)),
+    isRestated: false,
+  });
+  return holder;
+}
+
+/** A rule's new OK replaces its earlier one. The last holder's OK takes those of the others along. */
+function endEarlierWaits(
+  context: StepContext<OwnershipState>,
+  { spec }: HandlerQueue,
+  ok: Publication,
+  isStillHeld: boolean,
+): void {
+  for (const earlier of waitingOksOf(context.state, ok.event)) {
+    const isOtherRules = sourceOf(earlier.publication) !== sourceOf(ok);
+    if (!isSameReceiver(earlier.spec, spec) || (isOtherRules && isStillHeld)) continue;
+
+    endWait(context, earlier);
+    // The receiver may keep the rules apart, or refuse one of the OKs.
+    if (isOtherRules && !ok.isCleared) sendWaited(context, earlier);
+  }
+}
+
+/** In a backlog, what counts is which rules had the ID open at the OK's time. */
+function holdingTask(
+  state: OwnershipState,
+  queue: HandlerQueue,
+  feeds: readonly Feed[],
+  { publication: { topic, event, task, node }, backlog }: Due,
+): string | undefined {
+  const isOtherRule = (other: Pick<Publication, 'task' | 'node'>): boolean =>
+    other.task !== task || other.node !== node;
+  const beginningLater: string[] = [];
+
+  for (const { publication: later } of backlog ?? []) {
+    if (!isOtherRule(later)) continue;
+    if (later.level !== 'OK') {
+      if (later.durationNs === 0n) beginningLater.push(sourceOf(later));
+      continue;
+    }
+
+    const head = findHead(state, topic, event, sourceOf(later));
+    if (head !== undefined && isAbove(head.level, 'INFO') && isSelected(queue, head)) return later.task;
+  }
+
+  const counts = ({ origin }: SeenState): boolean =>
+    origin !== null && isOtherRule(origin) && !beginningLater.includes(sourceOf(origin));
+  return worstHolder(state, feeds, event, counts)?.seen.origin?.task;
+}
