@@ -4,11 +4,14 @@
  */
 import { noteLed } from '../delivery/changes.ts';
 import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';
+import { follows, judgeMatch } from '../delivery/handler-match.ts';
 import { queueBefore, queueLocal, type LocalFacts } from '../delivery/local-deliveries.ts';
 import { waitingOksOf, type WaitingOk } from '../delivery/waiting-oks.ts';
+import { eventKey, eventRef } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
-import type { PlacedState } from '../model/register.ts';
+import type { PlacedState, Register } from '../model/register.ts';
 import { isAbove } from '../model/roster.ts';
+import { hasNewFaults, stillOpen } from '../model/summary.ts';
 import { sourceBefore } from '../ownership/deduplication-facts.ts';
 import { isSameReceiver } from '../ownership/holders.ts';
 import { pendingOf } from '../ownership/pending.ts';
@@ -16,13 +19,16 @@ import type { OwnershipState } from '../ownership/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { endWait } from './copies.ts';
 import { sendRestated, waitedFacts } from './own-deliveries.ts';
+import { isChat } from './receivers.ts';
+
+type SourceState = PlacedState & Partial<Pick<Register, 'followers'>>;
 
 /** Call this right before a page that only this member has is queued. `before` is the last event of its source. */
 export function leadLocalPage(
   context: StepContext<OwnershipState>,
   queue: HandlerQueue,
   page: Publication,
-  before: PlacedState | undefined,
+  before: SourceState | undefined,
 ): void {
   for (const lead of leadsOf(context.state, queue, page, before)) {
     queueLocal(context, queue, lead);
@@ -34,7 +40,8 @@ export function leadLocalPage(
 export function leadSharedPage({ state }: StepContext<OwnershipState>, page: Delivery): boolean {
   const { publication, alertQueue, tries, timeouts, wasLed, isOvertaken } = page;
   const mayHaveArrived = tries > 0 || timeouts > 0;
-  if (mayHaveArrived || wasLed || isOvertaken || !state.waitingOks.has(publication.event)) return false;
+  const mayOweOk = publication.task === '' || state.waitingOks.has(publication.event);
+  if (!mayOweOk || mayHaveArrived || wasLed || isOvertaken) return false;
 
   const leads = leadsOf(state, alertQueue.queue, publication, sourceBefore(state, pendingOf(page)));
   for (const lead of leads) queueBefore(state, page, lead);
@@ -57,18 +64,35 @@ export function pageAgainIfOvertaken(context: StepContext<OwnershipState>, { lea
 
 function leadsOf(
   state: OwnershipState,
-  { spec, prepared }: HandlerQueue,
+  queue: HandlerQueue,
   page: Publication,
-  before: PlacedState | undefined,
+  before: SourceState | undefined,
 ): readonly LocalFacts[] {
   const { event, level, kind, replay } = page;
   // A replay has its own queue, and the other two only say a level again.
   if (replay !== null || kind === 'resent' || kind === 'correction') return [];
-  if (!isAbove(level, 'INFO') || prepared.effect.kind !== 'send') return [];
+  if (!isAbove(level, 'INFO') || queue.prepared.effect.kind !== 'send') return [];
+  if (before !== undefined && hasNewFaults(page, before)) return leadsOfSummary(state, queue, page, before);
   if (!isAbove(level, before?.level ?? 'OK')) return [];
 
-  const due = waitingOksOf(state, event).filter((waiting) => isSameReceiver(waiting.spec, spec));
+  const due = waitingOksOf(state, event).filter((waiting) => isSameReceiver(waiting.spec, queue.spec));
   return due.map((waiting) => ({ ...waitedFacts(state, waiting), purpose: 'lead' }));
+}
+
+/** The last summary as an OK, if the handler wants one. A stored state keeps no rows. */
+function leadsOfSummary(
+  { wallMs }: OwnershipState,
+  queue: HandlerQueue,
+  page: Publication,
+  last: SourceState,
+): readonly LocalFacts[] {
+  const { level, timeNs, placeNs, durationNs, message, followers = [] } = last;
+  const details = `${last.details.slice(0, -stillOpen.length)}\nA new alert follows.`;
+  const ok: Publication = { ...page, level: 'OK', timeNs, placeNs, durationNs, message, details, series: [] };
+  if (isChat(queue.spec) || judgeMatch(queue, ok, level, follows(queue, { followers })).kind !== 'send') return [];
+
+  const ref = eventRef(eventKey(ok, '0'), ok);
+  return [{ publication: ok, ref, previousLevel: level, sinceWallMs: wallMs, purpose: 'lead' }];
 }
 
 function endWaitOf(context: StepContext<OwnershipState>, { spec }: HandlerQueue, { ref }: Pick<Delivery, 'ref'>): void {

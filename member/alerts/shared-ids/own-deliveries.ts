@@ -11,6 +11,7 @@ import { eventKey, eventRef } from '../model/event-key.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import { feedOf } from '../model/script-topic.ts';
 import { feedsOf, isSameReceiver, worstHolder } from '../ownership/holders.ts';
+import { shownAlert } from '../ownership/seen.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import type { StepContext } from '../step/state.ts';
 
@@ -50,6 +51,11 @@ export function sendRestated(
   queueLocal(context, queue, { publication, ref, previousLevel, sinceWallMs: wallMs, purpose: 'restated' });
 }
 
+/** Whether the delivery was made from a stored state, which keeps no data. */
+export function isFromState({ purpose, publication }: Delivery): boolean {
+  return purpose === 'restated' || (purpose === 'lead' && publication.task === '');
+}
+
 /** Whether such a delivery is no longer true. Another owner or handler may have sent a newer level meanwhile. */
 export function isOutdated(state: OwnershipState, delivery: Delivery): boolean {
   const { purpose, publication, alertQueue, sinceWallMs, leadsTo } = delivery;
@@ -62,7 +68,9 @@ export function isOutdated(state: OwnershipState, delivery: Delivery): boolean {
   const hasFailed = lastFailure !== null && lastFailure.atWallMs >= sinceWallMs;
   if (!state.view.isInitialized && !hasFailed) return false;
 
-  const { event, level } = publication;
+  const { event, level, task } = publication;
+  if (task === '') return shownAlert(state, publication)?.level !== level;
+
   const holder = worstHolder(state, feedsOf(state, spec, event), event);
   return (holder?.seen.level ?? 'OK') !== level;
 }
