@@ -97,6 +97,29 @@ export class QueryTimer {
     return nextNs === undefined ? undefined : Number(nextNs - tickNs) / 1e6;
   }
 
+  /** Undefined if no further run is due. */
+  nextDueNs(): bigint | undefined {
+    if (this.#deadline === never) return undefined;
+    if (this.#dueNs !== undefined) return this.#dueNs;
+
+    const { clock } = this.#environment;
+    return clock.wallNs() + BigInt(Math.round((this.#deadline - clock.monotonicMs()) * 1e6));
+  }
+
+  /** The last run that was due by `nowNs`, if one was due at `firstNs`. */
+  lastDueNs(firstNs: bigint, nowNs: bigint): bigint {
+    if (this.#everyNs !== 0n) return nowNs - ((nowNs - firstNs) % this.#everyNs);
+
+    // A cron schedule can only be followed forwards, and the member may have been down for very many runs.
+    const schedule = this.#schedule;
+    let lastNs = firstNs;
+    for (let spanNs = 1_000_000_000n; lastNs === firstNs && spanNs < 2n * (nowNs - firstNs); spanNs *= 2n) {
+      for (let ns = schedule.next(nowNs - spanNs); ns !== undefined && ns <= nowNs; ns = schedule.next(ns))
+        if (ns > lastNs) lastNs = ns;
+    }
+    return lastNs;
+  }
+
   /** A run that has become due in the last `heldMs` is not skipped. */
   #plan(heldMs: Millis = 0): void {
     const { clock } = this.#environment;
