@@ -54,6 +54,12 @@ export class QueryTimer {
     this.#plan();
   }
 
+  /** Like `start`, but from now on runs are due at the multiples of `every`. */
+  align(): void {
+    this.#isAligned = true;
+    this.#plan();
+  }
+
   stop(): void {
     this.#scheduledEarlyMs = undefined;
     this.#deadline = never;
