@@ -56,6 +56,8 @@ export interface NodeWarmUp {
   readonly coldFor: (group: number, time: number, nowMs: Millis) => number;
   /** The progress of the node's own state. Undefined if it has none. */
   readonly progress: WarmUpProgress | undefined;
+  /** Whether the node's results depend on any state, its own or that of a node above. */
+  readonly hasState: boolean;
   /** True from the first gap on, until a copy has closed it. */
   readonly hadGap: () => boolean;
   /** Whether the node depends on state, and all of that has missed no data since the task's first run. */

@@ -13,11 +13,19 @@ import type { Schedule } from './schedule.ts';
 const longestWaitMs = 60_000;
 /** How often a held query looks whether the member knows the cluster's time again. */
 const holdMs = 10;
+/** The range of an unaligned run ends when it is made. If it is later than this, that leaves a hole before the range. */
+const punctualMs = 1_000;
 
 export interface Timing {
   /** 0 for a cron schedule. */
   readonly everyNs: bigint;
   readonly isAligned: boolean;
+}
+
+export interface DueRun {
+  readonly dueNs: bigint;
+  /** True if the timer is so late that some data lies between the last run's range and this one's, or the next one's. */
+  readonly skipsData: boolean;
 }
 
 export class QueryTimer {
@@ -65,8 +73,8 @@ export class QueryTimer {
     this.#deadline = never;
   }
 
-  /** Returns the time of the run that must be made now, if there is one. */
-  takeDue(nowMs: Millis): bigint | undefined {
+  /** Returns the run that must be made now, if there is one. */
+  takeDue(nowMs: Millis): DueRun | undefined {
     if (nowMs < this.deadline || this.#hold()) return undefined;
     if (this.#scheduledEarlyMs !== undefined) return void this.#plan(nowMs - this.#scheduledEarlyMs);
 
@@ -74,8 +82,9 @@ export class QueryTimer {
     const dueNs = this.#dueNs;
     const wallNs = this.#environment.clock.wallNs();
     if (dueNs === undefined) {
+      const skipsData = nowMs - this.#deadline > punctualMs;
       this.#deadline = nextTick(this.#deadline, this.intervalMs(), nowMs);
-      return wallNs;
+      return { dueNs: wallNs, skipsData };
     }
 
     // The clock was set back. Waiting for the old time would leave the data unwatched until then.
@@ -84,7 +93,8 @@ export class QueryTimer {
 
     const alignedNs = everyNs === 0n ? dueNs : truncateNs(wallNs, everyNs);
     this.#plan();
-    return alignedNs > dueNs ? alignedNs : dueNs;
+    const skipsData = Number(wallNs - dueNs) / 1e6 >= (this.msToRunAfter(dueNs) ?? never);
+    return { dueNs: alignedNs > dueNs ? alignedNs : dueNs, skipsData };
   }
 
   /** For a cron schedule, this is the time between its first two runs. */

@@ -4,7 +4,7 @@ import { farSeconds, skewSeconds } from '../../../../alerts/publishing/place.ts'
 import { rounding } from '../../../engine/warm-up-progress.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';
 import type { AlertGroups } from '../groups/alert-groups.ts';
-import { hasMissedData, isColdAt, mayHaveHole } from '../groups/missed-data.ts';
+import { followsGap, hasMissedData, isColdAt, mayHaveHole } from '../groups/missed-data.ts';
 import type { AlertState } from '../state/alert-state.ts';
 
 export function opinionOf(scope: AlertScope, groups: AlertGroups, question: Question): Opinion {
@@ -45,7 +45,7 @@ function describeData(scope: AlertScope, state: AlertState, askedTime: number): 
     isWarm: isWarmAt(scope, state, askedTime),
     coldFor: coldFor(scope, state),
     levelThen: knowsLevelThen ? data.computedAt(askedTime + rounding) : null,
-    isWhole: !mayHaveHole(scope),
+    isWhole: !mayHaveHole(scope) && !followsGap(scope),
     isInhibited: isInhibited(scope, state),
   };
 }

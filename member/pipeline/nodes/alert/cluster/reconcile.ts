@@ -35,7 +35,10 @@ export interface Facts {
   readonly cluster: ClusterFacts;
   readonly traits: AlertTraits;
   /** Why this member's result may be wrong. */
-  readonly data: Pick<Situation, 'isCold' | 'hasMissedData' | 'mayLackSeries' | 'mayHaveHole' | 'isOutdated'>;
+  readonly data: Pick<
+    Situation,
+    'isCold' | 'hasMissedData' | 'mayLackSeries' | 'mayHaveHole' | 'followsGap' | 'isOutdated'
+  >;
   /** True if the others were asked about this level, and none has objected. */
   readonly isAgreed: boolean;
   /** The time of the first data since the task has started. */
@@ -80,7 +83,8 @@ export function reconcile(state: AlertState, evaluation: Evaluation, facts: Fact
   if (decision === 'drop') return { kind: 'drop' };
 
   // One flush closes several windows. An objection to one says nothing about those after the next change.
-  if (situation.mayLackSeries || situation.mayHaveHole) consultation.endObjectionUnless(evaluation.level, nowMs);
+  const isInDoubt = situation.mayLackSeries || situation.mayHaveHole || situation.followsGap;
+  if (isInDoubt) consultation.endObjectionUnless(evaluation.level, nowMs);
 
   if (decision === 'accept' || facts.isAgreed) return { kind: 'publish', ownPlaceNs, head, standing };
   return consultation.isOverruled(evaluation.level, nowMs) ? { kind: 'drop' } : { kind: 'ask', decision, situation };
@@ -166,6 +170,7 @@ function situationOf(state: AlertState, evaluation: Evaluation, head: Head | nul
     hasMissedData: data.hasMissedData,
     mayLackSeries: data.mayLackSeries,
     mayHaveHole: data.mayHaveHole,
+    followsGap: data.followsGap,
     isRetried: evaluation.isRetried === true,
     isLastChance: evaluation.isLastChance === true,
     isAdopted: state.published.isAdopted,

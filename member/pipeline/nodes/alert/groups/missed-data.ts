@@ -25,3 +25,8 @@ export function hasMissedData({ memory, warmUp }: MachineContext, state: AlertSt
 export function mayHaveHole({ context, traits: { windowMs } }: AlertScope): boolean {
   return windowMs !== null && windowMs > 0 && context.environment.live?.peers.mayHaveHole(windowMs) === true;
 }
+
+/** Whether the state above the node may still lack data that this member knows it has missed, even if it counts as warm. */
+export function followsGap({ context, traits: { windowMs } }: AlertScope): boolean {
+  return context.warmUp?.hasState === true && context.environment.live?.peers.followsGap(windowMs ?? 0) === true;
+}

@@ -39,7 +39,7 @@ class Conversation {
     [/^join$/, () => this.join()],
     [/^wait$/, () => undefined],
     [/^given version (\d+)$/, (version) => (this.member.version = Number(version))],
-    [/^given (alone|outdated|owed-points|hole)$/, (fact) => this.member.facts.add(fact)],
+    [/^given (alone|outdated|owed-points|hole|recent-gap)$/, (fact) => this.member.facts.add(fact)],
     [/^point (\S+) (\S+)(?: of (-?\d+)s)?$/, (host, fields, time) => this.write(host, fields, time)],
     [/^query (fails|returns) ?(\S*)$/, (outcome, value) => this.answerQuery(outcome, value)],
     [/^another member publishes (\w+) (\w+) of (-?\d+)s$/, (level, host, time) => this.setHead(level, host, time)],

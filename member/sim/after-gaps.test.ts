@@ -1,0 +1,145 @@
+import { describe, expect, test } from 'vitest';
+import { byHost, from, TaskBench } from './testing/task-bench.ts';
+
+const woken = 2;
+
+function silence(cluster, members) {
+  for (const member of members) cluster.process(member).freeze();
+}
+
+describe('a member that wakes from a freeze, and gets its backlog with holes', () => {
+  const tooFew = `${from}|window().period(20s).every(10s).align().fillPeriod()|count('v')|alert().crit(lambda: "count" < 15)${byHost}`;
+
+  /** The backlog begins with its oldest point, so the warm-up is over by the time of its newest. */
+  async function wake({ script = tooFew, isLate = false, beforeThaw = () => undefined, frozen = [woken] } = {}) {
+    const bench = await TaskBench.open(3, { t: script });
+    const { cluster } = bench;
+    const others = [0, 1, 2].filter((member) => !frozen.includes(member));
+    await bench.feed(40, { a: 1 });
+
+    const firstSecond = cluster.wallSeconds;
+    silence(cluster, frozen);
+    await bench.feed(40, { a: 1 }, others);
+    beforeThaw(cluster);
+
+    const backlog = [0, 10, 20, 30, 39].map((second) => `m,h=a v=1 ${firstSecond + second}`);
+    const deliver = () => {
+      for (const line of backlog) cluster.write(line, frozen);
+    };
+    if (!isLate) deliver();
+    for (const member of frozen) cluster.process(member).thaw();
+
+    // A real member may look at its timers before it has read a write.
+    if (isLate) await bench.wait(50).then(deliver);
+    return bench;
+  }
+
+  test.for([false, true])('pages nobody if the others have every point (timers first: %s)', async (isLate) => {
+    const bench = await wake({ isLate });
+    await bench.feed(90, { a: 1 });
+    expect(bench.told()).toEqual([]);
+  });
+
+  test("still pages if the others don't answer", async () => {
+    const bench = await wake({ beforeThaw: (cluster) => silence(cluster, [0, 1]) });
+    await bench.feed(15, { a: 1 }, [woken]);
+    expect(bench.told()[0]).toBe('a=CRITICAL');
+  });
+
+  test('still pages if all members have had the gap', async () => {
+    const bench = await wake({ frozen: [0, 1, 2] });
+    await bench.feed(60, { a: 1 });
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
+  });
+
+  test('pages once for a real fault that follows', async () => {
+    const bench = await wake();
+    await bench.feed(30, { a: 1 });
+    for (let i = 0; i < 15; i++) {
+      await bench.feed(1, { a: 1 });
+      await bench.wait(2_000);
+    }
+    await bench.feed(40, { a: 1 });
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
+  });
+
+  test('ends no alert for too many', async () => {
+    const bench = await wake({ script: tooFew.replace('< 15', '> 15') });
+    await bench.feed(90, { a: 1 });
+    expect(bench.told()).toEqual(['a=CRITICAL']);
+  });
+});
+
+describe('a member that has missed the healthy run of a batch rule', () => {
+  const epochMs = Date.parse('2026-10-01T00:00:00Z');
+  const counting = (schedule) =>
+    `batch|query('SELECT v FROM "db"."rp".m').groupBy('h').period(10s)${schedule}|mean('v')
+      |stateCount(lambda: "mean" > 5.0)|alert().crit(lambda: "state_count" >= 3)${byHost}`;
+  const schedules = ['.every(10s).align()', '.every(10s)', ".cron('*/10 * * * * * *')"];
+
+  const freezing = (cluster, isOn) => cluster.process(woken)[isOn ? 'freeze' : 'thaw']();
+  const cutOff = (cluster, isOn) => cluster.setInfluxDown(woken, isOn);
+
+  /** `badRuns` are the seconds of the runs that find the fault. The member misses the one at 40 s. */
+  async function miss(how, schedule, badRuns, untilSecond = 53) {
+    const bench = await TaskBench.open(3, { t: counting(schedule) });
+    const { cluster } = bench;
+    cluster.answerQuery = (statement) => {
+      const stopMs = Date.parse(/time < '(.+?)'/.exec(statement)[1]);
+      const run = 10 * Math.floor((stopMs - epochMs) / 10_000);
+      const values = [[new Date(stopMs - 1_000).toISOString(), badRuns.includes(run) ? 9 : 1]];
+      const series = [{ name: 'm', tags: { h: 'a' }, columns: ['time', 'v'], values }];
+      return JSON.stringify({ results: [{ series }] });
+    };
+
+    const runUntil = (second) => bench.wait(1_000 * second - cluster.world.nowMs);
+    await runUntil(36);
+    how(cluster, true);
+    await runUntil(untilSecond);
+    how(cluster, false);
+    return { bench, cluster, runUntil };
+  }
+
+  test.for(schedules)('pages nobody after a freeze: %s', async (schedule) => {
+    const { bench, runUntil } = await miss(freezing, schedule, [20, 30, 50]);
+    await runUntil(120);
+    expect(bench.told()).toEqual([]);
+  });
+
+  test('pages nobody after its query has failed', async () => {
+    const { bench, runUntil } = await miss(cutOff, schedules[0], [20, 30, 50], 45);
+    await runUntil(120);
+    expect(bench.told()).toEqual([]);
+  });
+
+  test('pages with the others if the fault has returned for good', async () => {
+    const { bench, runUntil } = await miss(freezing, schedules[0], [20, 30, 50, 60, 70, 80]);
+    await runUntil(120);
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@70', 'a=OK@90']);
+  });
+
+  test("still pages if the others don't answer", async () => {
+    const { bench, cluster, runUntil } = await miss(cutOff, schedules[0], [20, 30, 40, 50, 60], 45);
+    silence(cluster, [0, 1]);
+    await runUntil(52.5);
+    expect(cluster.computed.at(-1)?.level).toBe('CRITICAL');
+    await runUntil(120);
+    expect(bench.told().at(-2)).toBe('a=CRITICAL');
+  });
+
+  test('still pages if it was the only one that has not died', async () => {
+    const { bench, cluster, runUntil } = await miss(cutOff, schedules[0], [30, 40, 50, 60, 70], 45);
+    for (const member of [0, 1]) cluster.crash(member);
+    await runUntil(120);
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@60', 'a=OK@80']);
+  });
+
+  test('still pages if all members have missed that run', async () => {
+    const everywhere = (cluster, isOn) => {
+      for (const member of [0, 1, 2]) cluster.setInfluxDown(member, isOn);
+    };
+    const { bench, runUntil } = await miss(everywhere, schedules[0], [20, 30, 40, 50], 45);
+    await runUntil(120);
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@50', 'a=OK@60']);
+  });
+});
