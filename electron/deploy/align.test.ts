@@ -17,7 +17,7 @@ test('a version that a restart has loaded from a file is not the newest, but a l
   expect([restarted.newest, restarted.lastSavedOn, restarted.loaded]).toEqual([
     undefined,
     undefined,
-    { file, unedited: ['k2'] },
+    { file, unedited: ['k2'], keepsEdits: false },
   ]);
 
   const [edited] = (await compareContents([member('k1', 75, 3, true), member('k2', 85, 2, false)])).items;

@@ -27,11 +27,11 @@ export function adviceForVersions(tasks: readonly string[], latest: TaskChange |
   return `${advice}, or give each version a list of members`;
 }
 
-/** For tasks that come from `[load]` files. Aligning them would last only until the next restart. */
+/** For tasks that come from `[load]` files. Aligning them would not reach a new member, nor last on an earlier release. */
 export function adviceForFiles(files: readonly string[]): string {
   const distinct = [...new Set(files)].sort();
   const [cause, them] = distinct.length === 1 ? ['file', 'that file'] : ['files', 'those files'];
-  return `a restart or a reload brings back the [load] ${cause} ${fewNames(distinct)}, so change or remove ${them} on every member; see ${changingRules}`;
+  return `each member has its own copy of the [load] ${cause} ${fewNames(distinct)}, so change or remove ${them} on every member; see ${changingRules}`;
 }
 
 export function adviceForMissing(

@@ -70,7 +70,7 @@ export function EditReview({ edit, members, where, onLeave }: EditReviewProps): 
   return (
     <>
       <p className="-mt-2 text-ink-2">{summary()}</p>
-      {loadedFrom !== undefined && <LoadedNote kind={kind} file={loadedFrom.file} onLeave={onLeave} />}
+      {loadedFrom !== undefined && <LoadedNote kind={kind} from={loadedFrom} onLeave={onLeave} />}
       {versions.map(({ members: holders, before }) => (
         <EditDiff
           key={holders.join()}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
-import { databaseChecks, nameChecks, placesReadBy, receivedPoints, scriptToCheck } from './checks.ts';
+import { databaseChecks, loadChecks, nameChecks, placesReadBy, receivedPoints, scriptToCheck } from './checks.ts';
 
 const task = (part: Partial<TaskDefinition> = {}): TaskDefinition => ({
   id: 'cpu',
@@ -53,4 +53,21 @@ test.each([
   ['..', {}, []],
 ])('a task named %s that was %j gets %j', (id, had, results) => {
   expect(nameChecks({ kind: 'task', id, steps: [{ had }] }).map(({ result }) => result)).toEqual(results);
+});
+
+const fromFile = { kind: 'task', id: 'cpu', topic: null, edited: false };
+const keepingEdits = { ...fromFile, 'keeps-edits': true };
+
+test.for([
+  ['keeps edits', [keepingEdits], /on k1, k2, so this change lasts only until its file changes\./],
+  ['runs an earlier release', [fromFile], /on k2, so the next reload or restart undoes this change\./],
+  ["doesn't say, like an original", null, /unknown whether .* on k2\. If it does, the next reload or restart can undo/],
+])('the note about a [load] file, if one of two members %s', ([, second, text]) => {
+  const change = { ...fromFile, steps: ['k1', 'k2'].map((member) => ({ member, had: task() })) };
+  const loaded = new Map([
+    ['k1', [keepingEdits]],
+    ['k2', second],
+  ]);
+
+  expect(loadChecks(change, loaded)).toMatchObject([{ of: 'load', text: expect.stringMatching(text) }]);
 });

@@ -47,7 +47,7 @@ export function DifferenceDetail({ row, title, chosen, canSync, onChoose }: Diff
       sentence={consequences[kind]}
       link={kind === 'task' && <LinkButton onClick={() => openTask(id)}>Open the rule</LinkButton>}
     >
-      {item.loaded !== undefined && <LoadedNote kind="task" file={item.loaded.file} />}
+      {item.loaded !== undefined && <LoadedNote kind="task" from={item.loaded} />}
       <fieldset className="min-w-0">
         <legend className="mb-2 text-xs font-medium text-ink-3">
           {canSync ? 'Which version should all members run?' : 'Versions'}

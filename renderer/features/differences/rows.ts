@@ -99,7 +99,7 @@ export function oddMember(rows: readonly Row[]): string | undefined {
 export function startsTicked(row: Row, odd: string | undefined): boolean {
   const version = suggestedVersion(row);
   if (version === undefined || row.item.isShared || row.item.newest !== undefined) return false;
-  // Syncing would last only until the next restart.
+  // Only the user knows whether the file or the edit is meant.
   if (row.item.loaded !== undefined) return false;
 
   const targets = targetsOf(row, version);

@@ -13,7 +13,7 @@ function said(findings: object[], task = {}, more = {}) {
     members,
     away: [],
     findings: new Map(findings.map((one, at) => [members[at], [one].flat()])),
-    isEditedSinceLoad: false,
+    willLoseEdit: false,
     now: hour,
     ...more,
   }).map(({ kind, text }) => `${kind}: ${text}`);
@@ -38,7 +38,7 @@ test('does not call a task well without a judgement, or while its only servers a
 
 test('lists all problems, worst first', () => {
   const findings = [[failing, { state: 'unwired', cause: 'unheard', text: '' }]];
-  const lines = said(findings, { modified: new Date(2 * hour).toISOString() }, { isEditedSinceLoad: true });
+  const lines = said(findings, { modified: new Date(2 * hour).toISOString() }, { willLoseEdit: true });
   expect(lines.map((line) => line.split(':')[0])).toEqual(['failing', 'outdated', 'loaded', 'untold']);
 });
 

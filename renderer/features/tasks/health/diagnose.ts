@@ -27,7 +27,8 @@ export interface Evidence {
   /** For InfluxData's servers, the verdict has one note about all handlers in scripts. */
   readonly areOriginals: boolean;
   readonly sharesHandlers?: boolean;
-  readonly isEditedSinceLoad: boolean;
+  /** True if it was edited on a member that undoes that at its next load, as earlier releases do. */
+  readonly willLoseEdit: boolean;
   readonly now: number;
 }
 
@@ -129,7 +130,7 @@ function* memberProblems({ row, facts, members, areOriginals }: Evidence): Itera
 }
 
 /** For a task whose saved definition is not what runs, or won't stay. */
-function* definitionProblems({ row: { model }, areOriginals, isEditedSinceLoad, now }: Evidence): Iterable<Diagnosis> {
+function* definitionProblems({ row: { model }, areOriginals, willLoseEdit, now }: Evidence): Iterable<Diagnosis> {
   const modifiedAt = Date.parse(model.modified ?? '');
   const enabledAt = Date.parse(model['last-enabled'] ?? '');
   const toleranceMs = 1_000;
@@ -140,5 +141,5 @@ function* definitionProblems({ row: { model }, areOriginals, isEditedSinceLoad, 
     yield { kind: 'outdated', text };
   }
 
-  if (isEditedSinceLoad) yield { kind: 'loaded', text: 'the next reload will undo its last edit.' };
+  if (willLoseEdit) yield { kind: 'loaded', text: 'the next reload will undo its last edit.' };
 }

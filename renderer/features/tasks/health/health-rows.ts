@@ -1,6 +1,6 @@
 /** Joins what the members say about each task into its row. This module has no side effects. */
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import type { LoadedDefinition } from '../../../../member/api/loaded.ts';
+import { undoesEdits, type LoadedDefinition } from '../../../../member/api/loaded.ts';
 import type { ReportedReceiver } from '../../../../member/api/task-health.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
 import { belongsAt } from '../../../../member/base/placement.ts';
@@ -81,7 +81,7 @@ export function healthRows(rows: readonly TaskRow[], readings: Readings, now: nu
       isInputUnseen: reports.some(({ isInputUnseen }) => isInputUnseen),
       areOriginals,
       sharesHandlers,
-      isEditedSinceLoad: loaded.get(id)?.some(({ edited }) => edited) === true,
+      willLoseEdit: loaded.get(id)?.some((definition) => definition.edited && undoesEdits(definition)) === true,
       now,
     });
 

@@ -164,7 +164,7 @@ function RenameDialog({
         )}
         {elsewhere === null && !isLab && (
           <p className="text-xs text-ink-2">
-            If a project or a [load] folder defines this task, rename its file instead, or the old name will come back.
+            If a project or a [load] folder defines this task, rename its file instead, or the old name can come back.
           </p>
         )}
       </div>
