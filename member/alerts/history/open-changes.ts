@@ -54,6 +54,9 @@ export class OpenChanges {
   readonly #open = new Map<string, Open>();
   /** By `topic/handler`, with the topic as people see it. It outlasts the change, whose alert may recover a moment later. */
   readonly #resentMs = new Map<string, number>();
+  /** The entries in which a handler is behind after a refusal with an obstacle. Usually empty. */
+  readonly #obstructed = new Set<Open>();
+  #obstructedRevision = 0;
   /** With more entries, the oldest tenth is dropped. */
   readonly #limit: number;
   /** The walk through the entries that is saving them. Null between two walks. */
@@ -73,7 +76,7 @@ export class OpenChanges {
 
       const before = row.before ?? none;
       const countedNs = BigInt(row.countedNs);
-      this.#open.set(alertKey(row.change), { ...row, before, countedNs, isSaved: true, hasRow: true });
+      this.#add({ ...row, before, countedNs, isSaved: true, hasRow: true });
     }
     return this.#savedBlock;
   }
@@ -84,6 +87,16 @@ export class OpenChanges {
 
   all(): Iterable<Open> {
     return this.#open.values();
+  }
+
+  /** The entries whose level may have to be sent again (rule D18). */
+  obstructed(): Iterable<Open> {
+    return this.#obstructed;
+  }
+
+  /** Grows whenever `obstructed` or one of its entries changes. It stays 0 as long as nothing is refused. */
+  get obstructedRevision(): number {
+    return this.#obstructedRevision;
   }
 
   /** When the handler, given as `topic/handler`, has last accepted a change that it had failed with. Otherwise 0. */
@@ -108,11 +121,14 @@ export class OpenChanges {
       known.change = mergeChanges(known.change, change);
       known.before = stillStanding(known.before, known.change);
       known.isSaved = false;
+      this.#review(known);
       return [];
     }
 
     if (isOutdated || (known !== undefined && oldestFirst(change, known.change) < 0)) {
-      if (known !== undefined) takeLate(known, change);
+      if (known === undefined) return [];
+      takeLate(known, change);
+      this.#review(known);
       return [];
     }
 
@@ -126,7 +142,7 @@ export class OpenChanges {
     const earlier = isUpdate ? (known.earlier ?? { previous: known.change.previous, results: [] }) : undefined;
     const counts = { passed: 0, held: 0, countedNs: BigInt(change.placeNs) };
 
-    this.#open.set(alertKey(change), { change, before, earlier, ...counts, isSaved: false, hasRow: false });
+    this.#add({ change, before, earlier, ...counts, isSaved: false, hasRow: false });
     if (this.#open.size <= this.#limit) return ended;
 
     for (const oldest of this.#open.values())
@@ -179,7 +195,21 @@ export class OpenChanges {
     }
   }
 
+  #add(open: Open): void {
+    this.#open.set(alertKey(open.change), open);
+    this.#review(open);
+  }
+
+  /** Call this when an entry's results have changed. */
+  #review(open: Open): void {
+    if ((hasObstacle(open.change) || open.before.some(hasObstacle)) && hasFailure(open)) {
+      this.#obstructed.add(open);
+      this.#obstructedRevision++;
+    } else if (this.#obstructed.delete(open)) this.#obstructedRevision++;
+  }
+
   #remove(out: Outgoing | null, open: Open): Open {
+    if (this.#obstructed.delete(open)) this.#obstructedRevision++;
     this.#open.delete(alertKey(open.change));
     if (open.hasRow) out?.write('history-open', rowKey(open.change), null);
     return open;
@@ -200,6 +230,10 @@ export function resultsOf(open: Open): readonly HandlerResult[] {
 export function hasFailure({ before, change }: Open): boolean {
   const isFailed = (one: Change): boolean => one.results.some(hasFailed) && lastResults(one).some(hasFailed);
   return isFailed(change) || before.some(isFailed);
+}
+
+function hasObstacle({ results }: Change): boolean {
+  return results.some(({ obstacle }) => Boolean(obstacle));
 }
 
 function stillStanding(before: readonly Change[], last: Change): readonly Change[] {
