@@ -158,9 +158,10 @@ function failingHandler([subject, own]: readonly [string, readonly HandlerBacklo
   const waitCause = causeText(own.find(({ isFailing }) => isFailing)?.waitingError);
   const [lastLoss] = own.filter(hasLost).sort((a, b) => a.givenUp.agoMs - b.givenUp.agoMs);
   const lossCause = causeText(lastLoss?.givenUp.error, lost > 1 ? 'the last with ' : '');
+  const forNow = lastLoss?.isSentAgain === true ? ' for now' : '';
   const troubles = [
     ...(waiting > 0 ? [`has been unable to deliver ${alerts(waiting)} for ${lengthText(longestMs)}${waitCause}`] : []),
-    ...(lost > 0 ? [`has given up on ${alerts(lost)}${lossCause}`] : []),
+    ...(lost > 0 ? [`has given up on ${alerts(lost)}${forNow}${lossCause}`] : []),
   ];
   const name = `${subject} of ${own.length === 1 ? 'topic' : 'topics'} ${fewNames(own.map(({ topic }) => topic))}`;
   const code = lost > 0 ? 'handler-gave-up' : 'handler-behind';

@@ -35,6 +35,8 @@ export interface HandlerBacklog {
   readonly lastError: { readonly message: string; readonly atWallMs: number } | null;
   /** How many events this member has given up on since it started, and how long ago and why it last did. */
   readonly givenUp: { readonly count: number; readonly agoMs: Millis; readonly error: string | null };
+  /** True if the members send that last event's level again by themselves (rule D18). */
+  readonly isSentAgain: boolean;
 }
 
 /** A backlog is a warning after this time, even if no attempt has failed. */
@@ -85,12 +87,15 @@ function backlogOf(state: StepState, queue: HandlerQueue): HandlerBacklog {
     waitingError,
     lastError: lastFailure,
     givenUp: { count: givenUp.count, agoMs: state.nowMs - givenUp.atMs, error: givenUp.error },
+    isSentAgain: givenUp.isForNow,
   };
 }
 
 /** One warning for each handler that is behind, or has lately given up on an event. Only the first few have a text. */
 export function backlogWarnings(backlogs: readonly HandlerBacklog[]): readonly Warning[] {
-  const warnings = backlogs.flatMap(({ topic, handler, waiting, oldest, isFailing, lastError, givenUp }) => {
+  const warnings = backlogs.flatMap((backlog) => {
+    const { topic, handler, waiting, oldest, isFailing, lastError, givenUp, isSentAgain } = backlog;
+    const loss = `has given up on ${events(givenUp.count)}${isSentAgain ? ' for now' : ''}`;
     const problems: string[] = [];
     if (oldest !== null && (isFailing || oldest.ageMs >= slowMs)) {
       const age = formatGoDuration(BigInt(Math.round(oldest.ageMs / 1_000)) * 1_000_000_000n);
@@ -98,8 +103,7 @@ export function backlogWarnings(backlogs: readonly HandlerBacklog[]): readonly W
     }
 
     const code = problems.length > 0 ? 'handler-behind' : 'handler-gave-up';
-    if (givenUp.count > 0 && givenUp.agoMs < givenUpWarningMs)
-      problems.push(`has given up on ${events(givenUp.count)}`);
+    if (givenUp.count > 0 && givenUp.agoMs < givenUpWarningMs) problems.push(loss);
     if (problems.length === 0) return [];
 
     const cause = (isFailing ? lastError?.message : givenUp.error) ?? null;
@@ -107,9 +111,7 @@ export function backlogWarnings(backlogs: readonly HandlerBacklog[]): readonly W
     const text = `handler ${JSON.stringify(handler)} of topic ${JSON.stringify(topic)} ${problems.join(' and ')}${error}`;
 
     const trouble =
-      code === 'handler-behind'
-        ? `${isFailing ? 'is retrying' : 'still holds'} ${events(waiting)}`
-        : `has given up on ${events(givenUp.count)}`;
+      code === 'handler-behind' ? `${isFailing ? 'is retrying' : 'still holds'} ${events(waiting)}` : loss;
 
     const summary = `the handler ${handler} of ${topic} ${trouble}${reasonInBrackets(cause)}`;
     return [{ ...warning(code, [`${topic}/${handler}`], summary), text }];
