@@ -38,7 +38,7 @@ test('an edit of a loaded rule is said to last, and a deleted one has a note wit
     .getByRole('list', { name: 'Notes' })
     .getByText(/task swap_full stays deleted/)
     .click();
-  await expect(page.getByText(/add an empty line to .*swap_full\.tick and reload/)).toBeVisible();
+  await expect(page.getByText(/add an empty line to .*swap_full\.tick on each member/)).toBeVisible();
 
   await page.getByRole('link', { name: 'Tasks' }).click();
   await page.getByText('disk_full', { exact: true }).first().click();

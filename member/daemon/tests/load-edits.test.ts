@@ -116,7 +116,7 @@ test('a note names what stays off, and its way back works', async () => {
 
   const noteAbout = (what: string, file: string) => ({
     summary: `the ${what}, although a [load] file defines it`,
-    remedy: expect.stringContaining(`add an empty line to ${join(member.dir, file)} and reload`),
+    remedy: expect.stringContaining(`add an empty line to ${join(member.dir, file)} on each member`),
     severity: 'none',
     impact: 'none',
   });

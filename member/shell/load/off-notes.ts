@@ -24,11 +24,12 @@ export function offNotes(items: readonly OffItem[]): readonly Warning[] {
 function singleNote(item: OffItem): Warning {
   const { folder, edit, path = 'its file' } = item;
   const name = nameOf(item);
-  const wayBack = `add an empty line to ${path} and reload the member`;
+  const wayBack = `add an empty line to ${path} on each member, and reload them`;
+  const ways = edit === 'disabled' ? `enable it, or ${wayBack}` : wayBack;
 
   return {
     ...note([name], `the ${itemKinds[folder]} ${name} stays ${edit}, although a [load] file defines it`),
-    remedy: `To get it back, ${edit === 'disabled' ? `enable it, or ${wayBack}` : wayBack}. To retire it, remove that file on every member.`,
+    remedy: `To get it back, ${ways}. To retire it, remove that file.`,
   };
 }
 
