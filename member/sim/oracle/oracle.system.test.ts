@@ -4,6 +4,7 @@ import { drawInfluxPlan } from './influx-outages.ts';
 import { judgePlan, runOracle } from './judge.ts';
 import { drawSavePlan } from './saves.ts';
 import { drawScriptPlan } from './script-handlers.ts';
+import { runWriters } from './writers/judge-writers.ts';
 
 test.for([11, 12, 13, 14, 15])('with seed %i, so does a handler in a script', async (seed) => {
   expect((await judgePlan(drawScriptPlan(seed))).violations).toEqual([]);
@@ -58,4 +59,12 @@ test.for([
 
 test('no false OK lasts although a member starts during a long outage of InfluxDB', async () => {
   expect((await judgePlan(drawInfluxPlan(2))).violations).toEqual([]);
+});
+
+test.for([
+  [2_000_000, 'a member wakes from a freeze, and gets a backlog with holes'],
+  [2_000_001, 'somebody writes healthy points of yesterday'],
+  [2_000_002, 'a member is frozen over the healthy runs of a batch rule'],
+] as const)('in seed %i of the writers, the receiver hears the truth although %s', async ([seed]) => {
+  expect((await runWriters(seed)).violations).toEqual([]);
 });
