@@ -1,4 +1,4 @@
-/** Warns of written points that are dated far ahead. One such point can stop a join or a union until that time. */
+/** Warns of written points that are dated far ahead. One such point can stop a join until that time. */
 import { farSeconds } from '../../alerts/publishing/place.ts';
 import { warning, type Warning } from '../../health/warnings/warning.ts';
 import type { Block, WriteBody } from '../../influx/block.ts';
@@ -37,7 +37,7 @@ export class FuturePoints {
     const { last } = this;
     if (last === undefined || this.wallMs() - last.atMs >= recentMs) return [];
     const example = `${JSON.stringify(last.series)} was ${Math.round(last.aheadSeconds / 60)} minutes ahead`;
-    const summary = 'points are dated in the future, which can stop joins and unions until that time';
+    const summary = 'points are dated in the future, which can stop joins until that time';
     return [warning('points-from-future', [], summary, `: ${example}; check its writer's clock and precision`)];
   }
 }
