@@ -52,7 +52,11 @@ const traps = [
   ['unaligned', `batch|query('SELECT v FROM d.r.m').period(1m).every(1m)|alert().topic('t')`, null],
   ['inline-handler', `${cpu}|alert().slack()`, `${cpu}|alert().topic('t')`],
   ['inline-handler', `${cpu}|alert().log('/tmp/a').slack()`, `${cpu}|alert().log('/tmp/a')`],
-  ['unaligned', `batch|query('SELECT sum(v) FROM d.r.m').period(1m).every(1m)|influxDBOut()`, null],
+  [
+    'unaligned',
+    `${cpu}|window().period(1m).every(1m)|sum('idle')|influxDBOut()`,
+    `batch|query('SELECT sum(v) FROM d.r.m').period(1m).every(1m)|influxDBOut()`,
+  ],
   [
     'unaligned',
     `${cpu}|window().period(1m).every(1m)|sum('idle')|influxDBOut()`,
@@ -60,8 +64,8 @@ const traps = [
   ],
   [
     'unaligned',
-    `batch|query('SELECT v FROM d.r.m').period(1m).every(1m)|sum('v')|influxDBOut()`,
-    `batch|query('SELECT v FROM d.r.m').period(1m).every(1m)|influxDBOut()`,
+    `var q = batch|query('SELECT v FROM d.r.m').period(1m).every(1m)\nq|influxDBOut()\nq|alert().topic('t')`,
+    `var q = batch|query('SELECT v FROM d.r.m').period(1m).every(1m)\nq|sum('v')|influxDBOut()\nq|alert().topic('t')`,
   ],
   ['quoted-star', `stream|from().groupBy('*')|alert().topic('t')`, null],
   ['quoted-star', `${cpu}|groupBy('*')|alert().topic('t')`, null],

@@ -4,7 +4,7 @@ import { projectFolder } from '../../../shell/testing/project-folder.ts';
 import { checkFiles, filesBelow } from './check-files.ts';
 import { readProject } from './read-project.ts';
 
-const rollUp = `batch|query('SELECT sum(n) FROM d.r.m').period(1m).every(1m)|influxDBOut()`;
+const rollUp = `stream|from()|window().period(1m).every(1m)|sum('n')|influxDBOut()`;
 const pager = { 'handlers/pager.yaml': 'topic: t\nid: pager\nkind: teams\nmatch: level() != WARNING' };
 const warns = (before: string, more = '') => `stream|from()${before}|alert().warn(lambda: TRUE)${more}.topic('t')`;
 
