@@ -243,7 +243,7 @@ recent
     notes:
       'Name the database and the retention policy in `FROM`. Leave the time range to `.period()`, and the grouping to ' +
       '`.groupBy()`. If points reach InfluxDB late, add `.offset()`. In a cluster, add `.align()`, so that all members ' +
-      'query the same range.\n\n' +
+      'query the same range. They do that by themselves for [a roll-up](../internals/task-state.md#d53).\n\n' +
       `- Each run reads from \`offset\` plus \`period\` ago until \`offset\` ago. A negative offset reads the future, as for forecasts. The first run comes up to one \`.every()\` after the task starts.
 - An alert has the time of its data, and not of the query. InfluxDB dates an aggregate at the start of its range, so such a page is dated \`offset\` plus \`period\` before its query ran. An OK, and an alert with \`.all()\`, have the end of the range, or with \`time()\` the time of the last row.
 - A column is named after its function, such as \`"mean"\`, unless it has \`AS\`. Tags reach the script only through \`.groupBy()\`.
@@ -286,7 +286,7 @@ ${totalCpu}
   union: {
     args: ['other'],
     notes:
-      'The points stay separate, and are passed on in the order of their times, so a silent input holds the others back. ' +
+      'The points stay separate, and are passed on in the order of their times, so a silent input holds the others back. A point that is dated over ten minutes ahead is passed on at once. ' +
       'To use fields from two inputs in one lambda, use [`join`](#join).',
   },
   where: { args: ['condition'] },
