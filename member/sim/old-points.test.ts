@@ -131,6 +131,28 @@ describe('D50', () => {
     expect(bench.told()).toEqual(['a=CRITICAL']);
   });
 
+  test('a member that has lost its data asks the others before an old OK counts', async () => {
+    const { bench, report, write } = await open(3, plain);
+    await report(100, 9);
+    write('m,h=a v=1', 700);
+    for (let i = 0; i < 20; i++) {
+      await bench.feed(1, { a: 9 }, [0, 1]);
+      await bench.wait(9_000);
+    }
+    expect(bench.told()).toEqual(['a=CRITICAL']);
+  });
+
+  test('an old OK counts although all members have been restarted before', async () => {
+    const { bench, report } = await open(3, plain);
+    await report(2, 1);
+    for (const member of [0, 1, 2]) await bench.restart(member);
+    await report(2, 9);
+    await report(1, 1, hour);
+    await bench.wait(130_000);
+    await report(1, 9);
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'a=CRITICAL']);
+  });
+
   test('a backfill of faults does not shorten a hold', async () => {
     const { bench, report, backfill } = await open(1, held);
     await report(2, 9);

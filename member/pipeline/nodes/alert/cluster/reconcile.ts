@@ -174,7 +174,7 @@ function situationOf(state: AlertState, evaluation: Evaluation, head: Head | nul
     isRetried: evaluation.isRetried === true,
     isLastChance: evaluation.isLastChance === true,
     isAdopted: state.published.isAdopted,
-    isOldData: isOldData(position, evaluation.timeNs, facts.wallNs),
+    isOldData: evaluation.wasHeld === true || isOldData(position, evaluation.timeNs, facts.wallNs),
     isFromBeforeStart: isFromBeforeStart(position, evaluation, facts.firstDataNs),
     isDeadman: traits.isDeadman,
     hasCategory: traits.category !== '',
