@@ -34,6 +34,27 @@ describe.for([1, 3])('with %i members', (count) => {
     expect(summaries(bench)).toEqual(['2 CRITICAL']);
   });
 
+  test('recoveries keep the summary open while other hosts are down, and the next fault rings', async () => {
+    const bench = await open(count);
+    await bench.feed(61, { a: 9, b: 9, c: 1 });
+    await bench.feed(61, { a: 1, b: 9, c: 1 });
+    expect(summaries(bench)).toEqual(['2 CRITICAL', '1 CRITICAL']);
+    expect(bench.cluster.deliveries[1]?.event.details).toBe('a is OK\nOther alerts are still open.');
+
+    await bench.feed(61, { a: 1, b: 9, c: 9 });
+    await bench.feed(61, { a: 1, b: 1, c: 1 });
+    expect(summaries(bench).slice(2)).toEqual(['1 OK', '1 CRITICAL', '2 OK']);
+  });
+
+  test('an empty summary brings the OK once the task with the remaining alerts is deleted', async () => {
+    const bench = await open(count);
+    await bench.feed(61, { a: 9, b: 9 });
+    await bench.feed(61, { a: 1, b: 9 });
+    bench.cluster.delete('t');
+    await bench.wait(300_000);
+    expect(summaries(bench)).toEqual(['2 CRITICAL', '1 CRITICAL', '0 OK']);
+  });
+
   test('an edited handler keeps its events, and a deleted one forgets them', async () => {
     const bench = await open(count);
     const { cluster } = bench;

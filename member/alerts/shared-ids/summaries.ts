@@ -4,7 +4,7 @@
  */
 import { never, type Millis } from '../../base/deadline.ts';
 import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';
-import { noteCalm } from '../delivery/intervals.ts';
+import { intervalMs, noteCalm } from '../delivery/intervals.ts';
 import { startMs } from '../delivery/waiting-oks.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import { isAbove } from '../model/roster.ts';
@@ -49,7 +49,8 @@ export function closingSummary(
   turnMs: Millis,
 ): Publication | null {
   const last = shownAlert(state, empty);
-  const isCalm = owesOk(last) && queue.size === 0 && turnMs !== never && openLevel(state, queue) === 'OK';
+  const isCalm =
+    owesOk(last) && queue.size === 0 && turnMs !== never && openLevel(state, queue, intervalMs(queue)) === 'OK';
   noteCalm(queue, isCalm ? Math.min(queue.calmSinceMs, state.nowMs) : never);
 
   const dueMs = Math.max(queue.calmSinceMs + reloadMs, state.startedMs + startMs) + turnMs;
@@ -70,13 +71,13 @@ function isNews({ publication: { level, kind, durationNs }, previousLevel }: Del
 }
 
 /** The highest level that a running rule still finds, of the alerts that the handler selects. */
-function openLevel(state: OwnershipState, queue: HandlerQueue): Level {
+function openLevel(state: OwnershipState, queue: HandlerQueue, askedEveryMs: Millis = 0): Level {
   const topic = state.topics.get(queue.spec.topic);
   if (topic === undefined) return 'OK';
 
   let worst: Level = 'OK';
   for (const event of possiblyOpen(state, topic.id)) {
-    const level = worstHolder(state, [{ topic, queue }], event)?.seen.level ?? 'OK';
+    const level = worstHolder(state, [{ topic, queue }], event, undefined, askedEveryMs)?.seen.level ?? 'OK';
     if (isAbove(level, worst)) worst = level;
     if (worst === 'CRITICAL') break;
   }

@@ -16,8 +16,6 @@ export interface CachedOpinionsOptions<Verdict> {
   readonly peersOf: (task: string) => OpinionPeers;
   /** The members are asked again once the last question is this old. */
   readonly askAgainMs: Millis;
-  /** An answer is forgotten if nobody has needed it for this long. */
-  readonly keptMs: Millis;
   /** What counts until the first answers have come. */
   readonly unknown: Verdict;
   /** An opinion is undefined if its member has not answered. */
@@ -27,6 +25,7 @@ export interface CachedOpinionsOptions<Verdict> {
 interface Answer<Verdict> {
   verdict: Verdict;
   askedMs: Millis;
+  forgetAtMs: Millis;
 }
 
 export class CachedOpinions<Verdict> {
@@ -39,26 +38,26 @@ export class CachedOpinions<Verdict> {
     this.#options = options;
   }
 
-  /** `key` names what the question is about. */
-  get(key: string, question: Question): Verdict {
-    const { clock, askAgainMs, keptMs, unknown } = this.#options;
+  /** `key` names what the question is about. An answer that is older than `maxAgeMs` doesn't count. */
+  get(key: string, question: Question, maxAgeMs: Millis): Verdict {
+    const { clock, askAgainMs, unknown } = this.#options;
     const nowMs = clock.nowMs();
     const known = this.#answers.get(key);
-    if (known !== undefined && nowMs - known.askedMs < askAgainMs) return known.verdict;
+    const isUsable = known !== undefined && nowMs - known.askedMs <= maxAgeMs;
+    const answer = isUsable ? known : { verdict: unknown, askedMs: Number.NEGATIVE_INFINITY, forgetAtMs: 0 };
+    answer.forgetAtMs = Math.max(known?.forgetAtMs ?? 0, nowMs + maxAgeMs);
+    if (nowMs - answer.askedMs < askAgainMs) return answer.verdict;
 
-    const isKept = known !== undefined && nowMs - known.askedMs <= keptMs;
-    const answer = isKept ? known : { verdict: unknown, askedMs: nowMs };
     answer.askedMs = nowMs;
     this.#answers.set(key, answer);
-
     this.#unasked.push({ question, answer });
     if (this.#unasked.length === 1) clock.afterPendingIo(() => this.#ask(nowMs));
     return answer.verdict;
   }
 
   #ask(nowMs: Millis): void {
-    const { peersOf, keptMs, judge } = this.#options;
-    for (const [key, { askedMs }] of this.#answers) if (nowMs - askedMs > keptMs) this.#answers.delete(key);
+    const { peersOf, judge } = this.#options;
+    for (const [key, { forgetAtMs }] of this.#answers) if (nowMs > forgetAtMs) this.#answers.delete(key);
 
     for (const [peers, all] of grouped(this.#unasked.splice(0), ({ question }) => peersOf(question.task))) {
       for (let from = 0; from < all.length; from += mostQuestions) {
