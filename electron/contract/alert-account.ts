@@ -3,6 +3,7 @@
  * headline, the map, the trace and the lessons all read it, so they can't contradict each other. It claims only what a
  * member has reported or the inbox has got. `e2e/window-judge` checks it against a simulated receiver.
  */
+import { otherAlertText } from '../../member/base/other-alert.ts';
 import { publishedAt } from './alert-times.ts';
 import { isTakeover, turnsOf, type Waiting } from './alert-turns.ts';
 import { dropReasonText, handlerResults, isRetried, type HandlerResult } from './handler-results.ts';
@@ -54,7 +55,8 @@ export interface AlertAccount {
   readonly error: string;
 }
 
-export type Hold = NonNullable<AlertStep['hold']>;
+/** For `other-rule`, the reason is the task that has a fault with the same ID (rule D54). */
+export type Hold = NonNullable<AlertStep['hold']> | { readonly by: 'other-rule'; readonly reason: string };
 
 export const inhibitorHold: Hold = { by: 'inhibitor', reason: '' };
 
@@ -65,8 +67,15 @@ export function holdOf({ steps }: Pick<AlertRecord, 'steps'>): Hold | null {
   return first.hold ?? inhibitorHold;
 }
 
+/** The same for an OK that was published, but that no handler has tried yet because it waits. */
+function waitingHoldOf(alert: AlertRecord): Hold | null {
+  const { waitedFor, deliveries } = alert;
+  if (waitedFor === undefined || deliveries.length > 0 || handlerResults(alert).length > 0) return null;
+  return { by: 'other-rule', reason: waitedFor };
+}
+
 export function fateOf(alert: AlertRecord): Fate {
-  if (holdOf(alert) !== null) return 'held';
+  if (holdOf(alert) !== null || waitingHoldOf(alert) !== null) return 'held';
   switch (alert.outcome) {
     case 'pending':
       return 'waiting';
@@ -243,7 +252,7 @@ export function accountOf(host: HostState, alert: AlertRecord): AlertAccount {
     alert,
     twins,
     fate,
-    hold: holdOf(alert),
+    hold: holdOf(alert) ?? waitingHoldOf(alert),
     wait: fate === 'waiting' ? waitOf(host, alert, results) : null,
     senders,
     times: timesSent(twins),
@@ -325,7 +334,7 @@ function retriedTopics({ alerts }: HostState): ReadonlySet<string> {
   return topics;
 }
 
-const holders: Readonly<Record<Hold['by'], string>> = {
+const holders: Readonly<Record<Exclude<Hold['by'], 'other-rule'>, string>> = {
   silence: 'a silence',
   acknowledgement: 'an acknowledgement',
   inhibitor: 'an inhibit rule',
@@ -333,6 +342,7 @@ const holders: Readonly<Record<Hold['by'], string>> = {
 
 /** For example, `a silence (disk swap)`. */
 export function holdText({ by, reason }: Hold): string {
+  if (by === 'other-rule') return otherAlertText(reason);
   return reason === '' ? holders[by] : `${holders[by]} (${reason})`;
 }
 

@@ -188,6 +188,8 @@ export const alertRecord = z.object({
   isRemote: z.boolean().exactOptional(),
   /** True for the OK of an alert that somebody has cleared. `at` is then the time of the alert's last event. */
   isCleared: z.boolean().exactOptional(),
+  /** For an OK that some handler has held back, the task that had a fault with the same ID (rule D54). */
+  waitedFor: z.string().exactOptional(),
   /** Why the alert was delivered twice. Rule D25 lists the permitted causes. Null if there was no duplicate. */
   cause: z.string().nullable(),
 });

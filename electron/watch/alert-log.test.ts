@@ -1,6 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { present } from '../../member/base/assert.ts';
 import type { StampedObservation } from '../../member/base/observation.ts';
+import { accountOf, fateOf, obstacleOf } from '../contract/alert-account.ts';
 import type { AlertRecord } from '../contract/state.ts';
 import { AlertLog, type InboxDelivery } from './alert-log.ts';
 
@@ -54,6 +55,22 @@ const published = (observer: string, after: number) =>
   noticed({ kind: 'published', observer, after, task: 'cpu_high', ...facts, owners: ['b', 'c'] });
 
 describe('alert log', () => {
+  test('an OK that waits for another rule is held back until a receiver has accepted it', () => {
+    const alerts = log();
+    const ok = (plain) => alerts.observe(noticed({ level: 'OK', observer: 'b', ...plain }));
+    ok({ kind: 'published', after: 10, task: 'cpu_high', ...facts, owners: ['b', 'c'] });
+    ok({ kind: 'ok-waiting', after: 11, handler: 'pager', holder: 'disk_full' });
+    const [waiting] = ok({ kind: 'handled', after: 12, rank: 0, latencyMs: 2 });
+
+    const host = { alerts: [waiting], members: [], topics: [] };
+    expect(fateOf(waiting)).toBe('held');
+    expect(obstacleOf(host, accountOf(host, waiting))).toBe('an open alert of disk_full with the same ID held it back');
+
+    const attempt = { handler: 'pager', handlerKind: 'post', durationMs: 3, error: null };
+    const [sent] = ok({ kind: 'handler-attempt', observer: 'c', after: 90_000, ...attempt });
+    expect(fateOf(sent)).toBe('delivered');
+  });
+
   test('a member that is identified after its events were read gets its name in their records', () => {
     const alerts = log();
     alerts.observe(noticed({ kind: 'published', observer: 'a', after: 12, owners: ['late', 'b'] }));

@@ -114,6 +114,7 @@ export class AlertLog {
 
   /** Adds a member's observation to the record of its event. Those that are about no event are ignored. */
   observe(observation: StampedObservation): void {
+    if (observation.kind === 'ok-waiting') return this.noteWaiting(observation.key, observation.holder);
     if (!isEventObservation(observation)) return;
 
     this.nameMembers();
@@ -141,6 +142,15 @@ export class AlertLog {
     const step = stepOf(observation, this.names.nameOf);
     if (step !== null) addStep(record.steps, step);
     if (step?.did === 'attempted') this.claimDelivery(entry, step.member);
+    this.touched.add(entry);
+  }
+
+  /** The member has mentioned the event before, unless only a sample of the events is watched. */
+  private noteWaiting(key: string, holder: string): void {
+    const entry = this.entries.get(key);
+    if (entry === undefined) return;
+
+    entry.record.waitedFor = holder;
     this.touched.add(entry);
   }
 

@@ -165,6 +165,11 @@ export type AlertObservation =
         readonly reason: DropReason;
         readonly error: string | null;
       })
+  /** A handler gets this OK only later, because the task `holder` has a fault with its ID (rule D54). */
+  | ({ readonly kind: 'ok-waiting' } & Pick<EventRef, 'topic' | 'event' | 'key'> & {
+        readonly handler: string;
+        readonly holder: string;
+      })
   | ({ readonly kind: 'completion-received' } & EventRef & { readonly by: string })
   | ({ readonly kind: 'duplicate-dropped' } & EventRef & {
         readonly from: string;

@@ -18,7 +18,7 @@ import { pendingOf } from '../ownership/pending.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import type { StepContext } from '../step/state.ts';
 import { endWait } from './copies.ts';
-import { sendRestated, waitedFacts } from './own-deliveries.ts';
+import { observeMade, sendRestated, waitedFacts } from './own-deliveries.ts';
 import { isChat } from './receivers.ts';
 
 type SourceState = PlacedState & Partial<Pick<Register, 'followers'>>;
@@ -30,20 +30,21 @@ export function leadLocalPage(
   page: Publication,
   before: SourceState | undefined,
 ): void {
-  for (const lead of leadsOf(context.state, queue, page, before)) {
+  for (const lead of leadsOf(context, queue, page, before)) {
     queueLocal(context, queue, lead);
     endWaitOf(context, queue, lead);
   }
 }
 
 /** Returns true if an OK now goes first. It still counts as waiting, because another owner may take the page over. */
-export function leadSharedPage({ state }: StepContext<OwnershipState>, page: Delivery): boolean {
+export function leadSharedPage(context: StepContext<OwnershipState>, page: Delivery): boolean {
+  const { state } = context;
   const { publication, alertQueue, tries, timeouts, wasLed, isOvertaken } = page;
   const mayHaveArrived = tries > 0 || timeouts > 0;
   const mayOweOk = publication.task === '' || state.waitingOks.has(publication.event);
   if (!mayOweOk || mayHaveArrived || wasLed || isOvertaken) return false;
 
-  const leads = leadsOf(state, alertQueue.queue, publication, sourceBefore(state, pendingOf(page)));
+  const leads = leadsOf(context, alertQueue.queue, publication, sourceBefore(state, pendingOf(page)));
   for (const lead of leads) queueBefore(state, page, lead);
   return leads.length > 0;
 }
@@ -63,16 +64,17 @@ export function pageAgainIfOvertaken(context: StepContext<OwnershipState>, { lea
 }
 
 function leadsOf(
-  state: OwnershipState,
+  context: StepContext<OwnershipState>,
   queue: HandlerQueue,
   page: Publication,
   before: SourceState | undefined,
 ): readonly LocalFacts[] {
+  const { state } = context;
   const { event, level, kind, replay } = page;
   // A replay has its own queue, and the other two only say a level again.
   if (replay !== null || kind === 'resent' || kind === 'correction') return [];
   if (!isAbove(level, 'INFO') || queue.prepared.effect.kind !== 'send') return [];
-  if (before !== undefined && hasNewFaults(page, before)) return leadsOfSummary(state, queue, page, before);
+  if (before !== undefined && hasNewFaults(page, before)) return leadsOfSummary(context, queue, page, before);
   if (!isAbove(level, before?.level ?? 'OK')) return [];
 
   const due = waitingOksOf(state, event).filter((waiting) => isSameReceiver(waiting.spec, queue.spec));
@@ -81,7 +83,7 @@ function leadsOf(
 
 /** The last summary as an OK, if the handler wants one. A stored state keeps no rows. */
 function leadsOfSummary(
-  { wallMs }: OwnershipState,
+  context: StepContext<OwnershipState>,
   queue: HandlerQueue,
   page: Publication,
   last: SourceState,
@@ -92,7 +94,8 @@ function leadsOfSummary(
   if (isChat(queue.spec) || judgeMatch(queue, ok, level, follows(queue, { followers })).kind !== 'send') return [];
 
   const ref = eventRef(eventKey(ok, '0'), ok);
-  return [{ publication: ok, ref, previousLevel: level, sinceWallMs: wallMs, purpose: 'lead' }];
+  observeMade(context, { publication: ok, ref });
+  return [{ publication: ok, ref, previousLevel: level, sinceWallMs: context.state.wallMs, purpose: 'lead' }];
 }
 
 function endWaitOf(context: StepContext<OwnershipState>, { spec }: HandlerQueue, { ref }: Pick<Delivery, 'ref'>): void {

@@ -7,7 +7,7 @@ import { markDeleted } from '../delivery/handler-set.ts';
 import { queueLocal, restoredQueue, type LocalFacts } from '../delivery/local-deliveries.ts';
 import type { DeliveryState } from '../delivery/state.ts';
 import type { WaitingOk } from '../delivery/waiting-oks.ts';
-import { eventKey, eventRef } from '../model/event-key.ts';
+import { eventFacts, eventKey, eventRef } from '../model/event-key.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import { feedOf } from '../model/script-topic.ts';
 import { feedsOf, isSameReceiver, worstHolder } from '../ownership/holders.ts';
@@ -47,8 +47,18 @@ export function sendRestated(
   previousLevel: Level,
 ): void {
   const { wallMs, options } = context.state;
-  const ref = eventRef(eventKey(publication, `after ${previousLevel} from ${options.self} at ${wallMs}`), publication);
+  const ref = eventRef(eventKey(publication, `restated by ${options.self} at ${wallMs}`), publication);
+
+  observeMade(context, { publication, ref });
   queueLocal(context, queue, { publication, ref, previousLevel, sinceWallMs: wallMs, purpose: 'restated' });
+}
+
+/** Reports an event that no topic has handled. The app would otherwise take it for lost. */
+export function observeMade(
+  { out }: StepContext<DeliveryState>,
+  { publication, ref }: Pick<Delivery, 'publication' | 'ref'>,
+): void {
+  out.observe({ kind: 'handled', ...ref, ...eventFacts(publication), rank: 0, latencyMs: 0 });
 }
 
 /** Whether the delivery was made from a stored state, which keeps no data. */

@@ -55,6 +55,7 @@ export function waitForHolder(context: StepContext<OwnershipState>, queue: Handl
     places: heads.map(({ placeNs }) => String(placeNs)),
     isRestated: false,
   });
+  context.out.observe({ kind: 'ok-waiting', topic: publication.topic, event, key, handler: spec.id, holder });
   return holder;
 }
 

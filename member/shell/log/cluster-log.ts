@@ -114,6 +114,8 @@ export class ClusterLog {
             : error('gave up on an alert', ...what, ['err', last ?? '']),
         );
       }
+      case 'ok-waiting':
+        return this.#burst(`waiting ${observation.topic} ${observation.handler}`, () => waitingOk(observation));
       case 'address-conflict':
         return this.#burst(`conflict ${observation.member}`, () => conflict(observation));
       case 'handler-set-aside': {
@@ -281,6 +283,11 @@ function withCount(line: Line, count: number): Line {
 function missed({ topic, event, level, eventTime }: Of<'change-missed'>): Line {
   const what = 'a change of level was dropped, because a newer one had been sent';
   return error(what, ['topic', topic], ['event', event], ['level', level], ['time', eventTime]);
+}
+
+function waitingOk({ topic, event, handler, holder }: Of<'ok-waiting'>): Line {
+  const what = 'an OK waits, because another rule has a fault with the same ID';
+  return info(what, ['handler', `${topic}/${handler}`], ['event', event], ['task', holder]);
 }
 
 function conflict({ member, ours, theirs }: Of<'address-conflict'>): Line {

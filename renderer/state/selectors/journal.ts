@@ -11,6 +11,7 @@ import { nameOf } from './names.ts';
 import { readNumber, readText, readTexts } from '../observation-fields.ts';
 import { shortEvent } from './topics.ts';
 import { capital, duration, listed, numberOf } from './words.ts';
+import { otherAlertText } from '../../../member/base/other-alert.ts';
 import { ownOf } from '../../../member/base/own-members.ts';
 import { dropReasonText } from './retries.ts';
 
@@ -113,6 +114,9 @@ const tellers: Readonly<Record<string, Teller>> = {
   }),
   'duplicate-dropped': ({ event }) => ({ text: `Drops a duplicate of ${event}`, isRoutine: true }),
   'change-missed': ({ event }) => ({ text: `Has dropped a change of ${event}, because a newer one was sent first` }),
+  'ok-waiting': ({ text }) => ({
+    text: `Handler ${text('handler')} holds the OK of ${text('event')} back for ${otherAlertText(text('holder'))}`,
+  }),
   'inline-handled': ({ event }) => ({ text: `Handles ${event} inline` }),
   held: ({ event, text }) => ({
     text: `Holds ${event} back for ${text('by') === 'silence' ? 'a' : 'an'} ${text('by')}`,
