@@ -10,7 +10,8 @@ export function handlersOf({ taskTopic, hasAggregate, hasGroup, hasPager, action
     topic,
     id,
     kind: 'post',
-    options: null,
+    // Handlers with equal options would be one receiver (rule D54).
+    options: { url: `${topic}/${id}` },
     match,
   });
   const passing = (topic: string, kind: string, options: HandlerSpec['options'], match = ''): HandlerSpec => {
@@ -22,7 +23,9 @@ export function handlersOf({ taskTopic, hasAggregate, hasGroup, hasPager, action
   return [
     post('alerts', 'changed', 'changed() == TRUE'),
     post('alerts', 'critical', 'level() == CRITICAL'),
-    ...(hasPager ? [{ ...post('alerts', 'pager', 'level() == CRITICAL'), options: { 'until-ok': true } }] : []),
+    ...(hasPager
+      ? [{ ...post('alerts', 'pager', 'level() == CRITICAL'), options: { url: 'pager', 'until-ok': true } }]
+      : []),
     // It only gets what is sent again.
     ...([...actions.values()].some(({ kind }) => kind === 'send-again') ? [post('alerts', 'again', 'FALSE')] : []),
     ...(taskTopic === 'raw' ? [passing('raw', 'publish', { topics: ['alerts'] })] : []),

@@ -10,6 +10,7 @@ import type { TaskRunReport } from '../task-run.ts';
 import { checkDerived } from './check-derived.ts';
 import { checkHistory } from './check-history.ts';
 import { checkSaves } from './check-saves.ts';
+import { checkSharedIds } from './check-shared-id.ts';
 import { drawFleetPlan, soundValue } from './fleet.ts';
 import { outages, type Action, type Plan } from './plan.ts';
 import { play, type Outcome } from './play.ts';
@@ -72,8 +73,16 @@ export async function judgePlan(drawn: Plan): Promise<TaskRunReport> {
     return [`${plan.faultLevel}: ${story.handler} ${story.id} ${problem}\n  told: ${told}\n  right: ${expected}`];
   });
   const others = [...checkDerived(plan, run.cluster, run.reference), ...checkHistory(plan, run.cluster)];
+  others.push(...sharedIdProblems(run));
   if (cluster.saves !== null) others.push(...checkSaves(plan, cluster.saves));
   return { violations: [...violations, ...others], deliveries: run.cluster.deliveries.length };
+}
+
+/** The standalone member is judged too, because it would share such a false OK. */
+function sharedIdProblems({ plan, cluster, reference }: Run): readonly string[] {
+  const ofCluster = checkSharedIds(plan, cluster, (second) => canSend(plan, second));
+  const ofReference = checkSharedIds(plan, reference, () => true).map((problem) => `alone, ${problem}`);
+  return [...ofCluster, ...ofReference].map((problem) => `${plan.faultLevel}: ${problem} ${serious}`);
 }
 
 /**
