@@ -78,7 +78,8 @@ describe('D53: a roll-up without align()', () => {
 
   test('differs from a rule that only alerts, whose members keep their own times', async () => {
     const { runUntil, defineAt, ranges } = await open(2);
-    for (const member of [0, 1]) await defineAt(20 + 7 * member, `${query}|alert().crit(lambda: "sum" < 5)${byHost}`, member);
+    for (const member of [0, 1])
+      await defineAt(20 + 7 * member, `${query}|alert().crit(lambda: "sum" < 5)${byHost}`, member);
     await runUntil(100);
     expect(ranges()).toEqual(['20-80', '27-87']);
   });
