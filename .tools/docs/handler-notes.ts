@@ -30,7 +30,9 @@ export const optionMeanings: Readonly<Record<string, string>> = {
 /** What tends to surprise people. */
 export const handlerNotes: Readonly<Record<string, string>> = {
   aggregate:
-    "The summary is OK if that interval's events are, even while other alerts are open. " +
+    "The summary has the highest level of its interval's events. If those are only recoveries while other alerts last, it keeps its level, " +
+    'and its details end with `Other alerts are still open.` Match `changed() == TRUE` to leave such summaries out. ' +
+    'The next new fault counts as a change, and an OK goes right before it, except to chats and mail. ' +
     'To page once for many alerts, use [`group`](#group).',
   exec: `The program runs as the member's user, and gets [the event's JSON](messages.md#webhook-json) on standard input. No shell is involved, so give each argument separately, as in \`.exec('/usr/bin/python3', '/opt/notify.py')\`. Arguments are fixed strings, not templates. Read the level, tags and values from the JSON instead:
 

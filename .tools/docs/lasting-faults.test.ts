@@ -141,7 +141,7 @@ test('no rule that we show ends an alert while its fault lasts, unless it says s
     .map(({ rule, id }) => `${placeOf(rule)}: ${id}`);
   expect.soft([...new Set(falseOks)]).toEqual([]);
 
-  // A receiver knows an alert by its topic and ID, so one rule's OK would end the other's alert.
+  // A receiver knows an alert by its topic and ID, so two rules with one ID would share an incident.
   const byAlert = grouped(events, ({ topic, id }) => `${topic} ${id}`);
   const shared = [...byAlert].map(([alert, own]) => [alert, ...new Set(own.map(({ rule }) => placeOf(rule)))]);
   expect(shared.filter(({ length }) => length > 2)).toEqual([]);

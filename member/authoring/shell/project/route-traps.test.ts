@@ -235,7 +235,7 @@ now|join(now|shift(1m)).as('a', 'b')|alert().crit(lambda: "a.v" > "b.v").topic('
     ['one spells out a host', withId(perHost), withId('m:web-01')],
   ])('get a note if %s', ([, a = '', b = '']) => {
     expect(notesOn(a, b).at(-1)).toBe(
-      "tasks/b.tick note same-id: In the topic hosts, alerts of the task a can have the same ID as this task's, so one task's OK can end the other's alert. Unless they watch different series, put {{ .TaskName }} into .id().",
+      "tasks/b.tick note same-id: In the topic hosts, alerts of the task a can have the same ID as this task's, so a pager has one incident for both, and an OK waits for the other's fault. Unless they watch different series, put {{ .TaskName }} into .id().",
     );
   });
 

@@ -1,4 +1,4 @@
-/** Finds the alert nodes of different tasks that can give one topic the same ID, and so end each other's alerts. */
+/** Finds the alert nodes of different tasks that can give one topic the same ID, and so share one incident at a pager. */
 import { grouped } from '../../../base/grouped.ts';
 import type { IdPart, KnownOutline, OutlinedAlert } from '../../../health/routes/outline.ts';
 
