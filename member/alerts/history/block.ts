@@ -4,6 +4,7 @@
  * the end of a tuple, and never reorder one.
  */
 import type { HistoryOutcome } from '../../base/history-words.ts';
+import type { Obstacle } from '../model/handler-port.ts';
 import type { Reported } from '../model/roster.ts';
 import type { Level } from '../model/publication.ts';
 import type { Act, Change, GroupAlert, HandlerResult, Hold, Note, RepeatCount, TestedValue } from '../model/notes.ts';
@@ -51,7 +52,8 @@ type StoredResult = readonly [
   ...details:
     | []
     | [error: string | null, reason: string | null, hold: Hold | null]
-    | [error: null, reason: null, hold: null, group: GroupAlert],
+    | [error: null, reason: null, hold: null, group: GroupAlert]
+    | [error: string | null, reason: null, hold: null, group: null, obstacle: Obstacle],
 ];
 
 export function toStoredBlock(notes: readonly Note[]): StoredBlock {
@@ -63,6 +65,7 @@ export function toStoredBlock(notes: readonly Note[]): StoredBlock {
     const { handler, kind, outcome, ms, member, error = null, reason = null, hold = null } = result;
     const head = [handler, kind, outcome, ms - sinceMs, numberOf(member)] as const;
     if (result.group) return [...head, null, null, null, result.group];
+    if (result.obstacle) return [...head, error, null, null, null, result.obstacle];
     return (error ?? reason ?? hold) === null ? head : [...head, error, reason, hold];
   };
 
@@ -122,7 +125,7 @@ export function fromStoredBlock({ members, changes, acts }: StoredBlock): readon
       isHeld,
       handlerCount,
       results: results.map(
-        ([handler, kind, outcome, afterMs, by, error = null, reason = null, hold = null, group]) => ({
+        ([handler, kind, outcome, afterMs, by, error = null, reason = null, hold = null, group, obstacle]) => ({
           handler,
           kind,
           outcome,
@@ -132,6 +135,7 @@ export function fromStoredBlock({ members, changes, acts }: StoredBlock): readon
           reason,
           hold,
           ...(group && { group }),
+          ...(obstacle && { obstacle }),
         }),
       ),
       counts,
