@@ -161,7 +161,7 @@ export class Resender {
     for (const [key, watched] of this.#watched) {
       const { watch } = watched;
       const queue = queueOf(state, watched);
-      if (watch.levels.length === 0) this.#watched.delete(key);
+      if (watch.levels.length === 0 && !awaitsOtherOwners(queue)) this.#watched.delete(key);
       if (queue === undefined) continue;
 
       const pace = remembered(this.#paces, addressOf(queue) + settingsOf(queue.spec), () => new ReceiverPace());
@@ -184,6 +184,12 @@ export class Resender {
 
 function queueOf(state: AlertsState, { topic, handler }: Omit<Watched, 'watch'>): HandlerQueue | undefined {
   return state.handlers.get(topic)?.find(({ spec }) => spec.id === handler);
+}
+
+/** The history notes such a refusal only once all owners have tried, and the settings may be corrected before that. */
+function awaitsOtherOwners(queue: HandlerQueue | undefined): boolean {
+  for (const { deliveries } of queue?.alertQueues.values() ?? []) if (deliveries[0]?.obstacle) return true;
+  return false;
 }
 
 function describe(spec: HandlerSpec, settingsOf: SettingsOf): string {
