@@ -131,8 +131,14 @@ export interface TimeWords {
   readonly age: (time: string) => string;
 }
 
+/** Says whether the level will reach a receiver that has failed to get it (rule D18). */
+export function givenUpText(failure: FiringAlert['failure']): string {
+  if (failure?.obstacle === undefined) return 'failed, no more retries';
+  return failure.obstacle === 'address' ? 'refused, will try again' : 'refused until corrected';
+}
+
 export function stateText({ state, failure, silence, acknowledgement }: Firing, { minute, age }: TimeWords): string {
-  if (state === 'given-up' && failure !== undefined) return `${failure.handler}: failed, no more retries`;
+  if (state === 'given-up' && failure !== undefined) return `${failure.handler}: ${givenUpText(failure)}`;
   if (state === 'failing' && failure !== undefined) return `${failure.handler}: retrying for ${age(failure.since)}`;
   if (state === 'silenced' && silence !== undefined) return `Silenced until ${minute(silence.until)}`;
   if (state === 'acknowledged' && acknowledgement !== undefined) {

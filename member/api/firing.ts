@@ -1,5 +1,6 @@
 /** The response to `GET /alerts/firing`: every alert that is not OK, as this member sees it (http-api.md#firing). */
 import { z } from 'zod';
+import { obstacles } from '../base/history-words.ts';
 
 const firingAlert = z.object({
   topic: z.string(),
@@ -22,7 +23,7 @@ const firingAlert = z.object({
   forwarded: z.boolean().optional(),
   /** True if this member has computed the level, and can't reach an owner of the topic. `delivery` is then `waiting`. */
   'no-owner': z.boolean().optional(),
-  /** For `failing`: the first handler whose last attempt has failed. With `given-up`, it makes no more. */
+  /** For `failing`: the first handler whose last attempt has failed. With `given-up`, it holds no event to retry. */
   failure: z
     .object({
       handler: z.string(),
@@ -30,6 +31,8 @@ const firingAlert = z.object({
       since: z.string(),
       attempts: z.number(),
       'given-up': z.boolean().optional(),
+      /** With `given-up`, if the members send the level again by themselves. */
+      obstacle: z.enum(obstacles).optional(),
     })
     .optional(),
   silence: z.object({ id: z.string(), until: z.string() }).optional(),

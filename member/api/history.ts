@@ -1,6 +1,6 @@
 /** The response to `GET /alerts/history` (http-api.md#history). */
 import { z } from 'zod';
-import { historyActs, historyOutcomes } from '../base/history-words.ts';
+import { historyActs, historyOutcomes, obstacles } from '../base/history-words.ts';
 
 const level = z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']);
 const outcome = z.enum(historyOutcomes);
@@ -25,6 +25,8 @@ const ownResult = z.object({
   /** Why the handler has given up, or has had nothing to send. */
   reason: z.string().optional(),
   'held-by': heldBy.optional(),
+  /** For a refusal after which the members send the level again, while it lasts. */
+  obstacle: z.enum(obstacles).optional(),
 });
 
 /** The group's message that reports the change. It is an entry of its own, under this `key`. */

@@ -14,6 +14,9 @@ export const historyOutcomes = [
 
 export type HistoryOutcome = (typeof historyOutcomes)[number];
 
+/** What has kept a refused level from its receiver. See `Obstacle`. */
+export const obstacles = ['address', 'login', 'request'] as const;
+
 export const historyActs = [
   'silenced',
   'silence-ended',

@@ -1,6 +1,7 @@
 /** Members send a refused level again by themselves (rule D18). */
 import { describe, expect, test } from 'vitest';
 import type { HandlerSpec } from '../alerts/model/event.ts';
+import { historyPages } from './read-history.ts';
 import { isolate, silenceFor } from './silence-run.ts';
 import type { ReceiverFault } from './sim-receiver.ts';
 import type { TaskSettings } from './task-cluster.ts';
@@ -246,6 +247,59 @@ test("one script's event that keeps failing holds up no other script at that rec
   await bench.feed(40, { a: critical });
 
   expect(bench.told()).toEqual(['good=CRITICAL']);
+});
+
+test('the obstacle outlasts a crash, also once its note is in a full block of the history', async () => {
+  const { bench, refuse, repair } = await open(1);
+  refuse('wrong-key');
+  await bench.feed(10, hosts(200, critical));
+  repair();
+  await bench.restart(0, 'crash');
+  await bench.feed(40, hosts(200, critical));
+
+  expect(new Set(bench.told()).size).toBe(200);
+});
+
+test('a refused OK arrives although a later fault was silenced from start to end', async () => {
+  const { bench, cluster, refuse, repair } = await open(3, { t: threshold.replace('alerts', 'raw') });
+  const forwarder = { topic: 'raw', id: 'on', kind: 'publish', options: { topics: ['alerts'] }, match: '' };
+  await cluster.finish(cluster.member(0).handlers.create(forwarder));
+  await bench.feed(3, { a: critical });
+  refuse('status-410');
+  await bench.feed(3, { a: ok });
+  await cluster.finish(cluster.member(0).silences.add(silenceFor(cluster, { topic: 'raw' }, 60), ada));
+  await bench.feed(3, { a: critical });
+  await bench.feed(3, { a: ok });
+  repair();
+  await bench.feed(30, { a: ok });
+
+  expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
+});
+
+test('a password that is corrected while the refusal waits for another owner pages', async () => {
+  const { bench, cluster, refuse, repair } = await open(2);
+  refuse('wrong-password');
+  isolate(cluster, 1);
+  await bench.feed(10, { a: critical });
+  repair();
+  cluster.serviceSettings = 'corrected';
+  await bench.feed(3, { a: critical });
+  cluster.world.network.healAll();
+  await bench.feed(60, { a: critical });
+
+  expect(bench.told()).toEqual(['a=CRITICAL']);
+});
+
+test('probes are no further losses, and the API says that the level will follow', async () => {
+  const { bench, cluster, refuse } = await open(1);
+  refuse('status-404');
+  await bench.feed(60, { a: critical });
+  const { topics } = cluster.member(0);
+  const [entry] = (await historyPages(cluster, 0)).flatMap(({ entries }) => entries);
+
+  expect(topics.firing()).toMatchObject([{ failure: { attempts: 5, 'given-up': true, obstacle: 'address' } }]);
+  expect(topics.owners().backlogs).toMatchObject([{ 'given-up': 1 }]);
+  expect(entry).toMatchObject({ handlers: [{ obstacle: 'address' }, { obstacle: 'address' }] });
 });
 
 test('the living owners probe without waiting for a dead one', async () => {

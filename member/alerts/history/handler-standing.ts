@@ -13,7 +13,7 @@ interface LevelResults<Result> {
   readonly results: readonly Result[];
 }
 
-/** Whether the handler has failed for good. */
+/** Whether the handler has failed, and has no event left to retry. */
 export function hasFailed({ outcome }: Pick<Outcome, 'outcome'>): boolean {
   return outcome === 'refused' || outcome === 'given-up';
 }

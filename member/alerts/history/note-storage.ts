@@ -111,7 +111,7 @@ export function tendHistory(context: StepContext<HistoryState>, shownOf: (change
   const isOver = (one: Open): boolean => {
     const { change } = one;
     const { topic, event, level, ms } = change;
-    // Somebody may want to send again what has failed.
+    // What has failed may still be sent again.
     if (level === 'OK' && hasFailure(one)) return ageMs(state, ms) > historyLastsMs;
 
     const shown = state.topics.has(topic) ? shownOf(change) : state.closedInline.get(topic)?.outline(event);

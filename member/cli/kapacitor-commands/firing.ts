@@ -61,7 +61,7 @@ export const firing: Command = {
     else if (all.length > 0) out(`Nothing matches. Other alerts that are firing: ${all.length}.\n`);
     else out(unread.length === 0 ? 'Nothing is firing.\n' : 'It is unknown whether anything is firing.\n');
     for (const one of flags.bool.has('json') ? [] : recoveries)
-      out(`\n${onOneLine(recoveriesText(one))} To repair that, use send-again -refused.\n`);
+      out(`\n${onOneLine(recoveriesText(one))} To send that now, use send-again -refused.\n`);
     for (const { member, reason } of unread) warn(`what only the member ${member} knows is missing: ${reason}`);
   },
 };

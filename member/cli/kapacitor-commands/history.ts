@@ -66,7 +66,7 @@ export const sendAgain: Command = {
   words: '[flags] TOPIC [ID] HANDLER',
   text: "Gives one handler an alert's current level again.",
   more: [
-    'Use it after you have repaired a handler that refused an alert or its recovery. The history then shows what the handler did.',
+    'Members do that by themselves after most refusals. Use it after other failures, or to send it at once. The history then shows what the handler did.',
   ],
   options: sendAgainOptions,
   async run({ connection, out }, args) {

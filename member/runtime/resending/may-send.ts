@@ -17,8 +17,8 @@ import { ageMs } from '../../alerts/step/age.ts';
 import { headsOf } from '../../alerts/topics/topics.ts';
 import { refusalOf } from '../history/send-again.ts';
 import { questionAbout, type Outlook } from '../live-tasks/alert-outlooks.ts';
-import { isStanding, quietOf } from '../topics/firing.ts';
-import { isTooOld, type RefusedLevel } from './refused-levels.ts';
+import { isStanding, isTooOldToResend, quietOf } from '../topics/firing.ts';
+import type { RefusedLevel } from './refused-levels.ts';
 
 /** What this member's tasks say about an alert. */
 export interface Rules {
@@ -30,7 +30,7 @@ export function maySend(state: AlertsState, rules: Rules, queue: HandlerQueue, r
   const { change, result } = refused;
   const { topic, event } = change;
   const seen = eventState(state, topic, event);
-  if (seen === undefined || isTooOld(state, change) || !isStanding(state, change)) return false;
+  if (seen === undefined || isTooOldToResend(state, change) || !isPresent(state, change, seen)) return false;
   if (refusalOf(state, { topic, event, handler: queue.spec.id }) !== null) return false;
 
   const isFromBeforeStall = state.nowMs - ageMs(state, result.ms) < state.stalledMs;
@@ -40,6 +40,11 @@ export function maySend(state: AlertsState, rules: Rules, queue: HandlerQueue, r
     change.level === 'OK' ||
     (!isQuiet(state, change, seen) && isMatched(queue, change, seen) && wouldPage(rules, change, seen));
   return isWanted && !isOutranked(state, queue, change, seen);
+}
+
+/** A fault that was silenced from start to end dates the OK anew, and leaves no note. The receiver still lacks an OK. */
+function isPresent(state: AlertsState, change: Change, seen: SeenState): boolean {
+  return change.level === 'OK' ? seen.level === 'OK' : isStanding(state, change);
 }
 
 /** Whether this member has found the same level in data from after its stall. */

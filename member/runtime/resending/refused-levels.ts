@@ -8,9 +8,9 @@ import type { Obstacle } from '../../alerts/model/handler-port.ts';
 import { levelRank } from '../../alerts/model/level.ts';
 import type { Change, HandlerResult } from '../../alerts/model/notes.ts';
 import type { AlertsState } from '../../alerts/state.ts';
-import { ageMs } from '../../alerts/step/age.ts';
 import { byteOrder } from '../../base/byte-order.ts';
 import { remembered } from '../../base/remembered.ts';
+import { isTooOldToResend } from '../topics/firing.ts';
 
 /** One alert's last change, which one handler's receiver has refused. */
 export interface RefusedLevel {
@@ -33,7 +33,7 @@ export function refusedLevels(state: AlertsState): ReadonlyMap<string, readonly 
 
   for (const open of state.history.open.obstructed()) {
     const { change } = open;
-    if (isTooOld(state, change)) continue;
+    if (isTooOldToResend(state, change)) continue;
 
     for (const result of resultsOf(open)) {
       const { handler, obstacle } = result;
@@ -45,11 +45,6 @@ export function refusedLevels(state: AlertsState): ReadonlyMap<string, readonly 
   }
 
   return found;
-}
-
-/** A level is sent again only within `handler-retry-for`. */
-export function isTooOld(state: AlertsState, change: Change): boolean {
-  return ageMs(state, change.ms) >= state.options.handlerRetryForMs;
 }
 
 /** The same order on every member. One alert that is always refused can't keep the others from their turn. */

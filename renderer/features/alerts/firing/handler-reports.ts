@@ -66,6 +66,7 @@ export function handlerReports(
     if (failure['given-up'] !== true)
       reports.unshift({ ...known, outcome: 'waiting', text, note: `${member} has tried ${timesWord(attempts)}.` });
     else if (failed !== undefined && hasGivenUp(failed)) reports.unshift(reportOf(failed));
+    else if (failure.obstacle !== undefined) reports.unshift({ ...known, outcome: 'refused', text: 'refused' });
     else reports.unshift({ ...known, outcome: 'given-up', text: 'given up' });
   }
   for (const { id, kind } of handlers)

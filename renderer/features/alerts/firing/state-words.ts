@@ -13,6 +13,7 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import {
+  givenUpText,
   stateFilters,
   stateText as stateInWords,
   type AlertState,
@@ -49,7 +50,7 @@ export function shortStateText(alert: Firing, receiver: string, now: number): st
   const { state, failure, acknowledgement } = alert;
 
   if (state === 'failing' && failure !== undefined) return `${receiver}: retrying`;
-  if (state === 'given-up') return `${receiver}: failed, no more retries`;
+  if (state === 'given-up') return `${receiver}: ${givenUpText(failure)}`;
   if (state === 'acknowledged' && acknowledgement !== undefined) return `Acknowledged by ${acknowledgement.author}`;
   return stateText(alert, now);
 }

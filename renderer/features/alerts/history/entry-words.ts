@@ -74,6 +74,14 @@ export function actSubject(act: HistoryAct): string {
 export const hasGivenUp = ({ outcome }: Pick<HandlerResult, 'outcome'>): boolean =>
   outcome === 'refused' || outcome === 'given-up';
 
+/** What follows a refusal, by its obstacle (rule D18). */
+const afterRefusal = {
+  address: 'Members try again while this level lasts.',
+  login: 'Members send a lasting level again once the login is corrected.',
+  request: 'Members send a lasting level again once the handler or its service is changed.',
+  none: 'Members don’t send it again by themselves.',
+} as const;
+
 /** One result in the details of an alert: a few words, and the sentences below them. `member` is the one that it names. */
 export function resultWords(result: HandlerResult, member: string, now: number): { text: string; note: string } {
   const { outcome, kind, time, error, reason } = result;
@@ -86,7 +94,7 @@ export function resultWords(result: HandlerResult, member: string, now: number):
         ? { text: `passed on at ${at}`, note: result.group === undefined ? 'Look at the topic that it feeds.' : why }
         : { text: `delivered at ${at}`, note: `Sent by ${member}.` };
     case 'refused':
-      return { text: `refused at ${at}`, note: `Tried by ${member}. A refusal is not retried.` };
+      return { text: `refused at ${at}`, note: `Tried by ${member}. ${afterRefusal[result.obstacle ?? 'none']}` };
     case 'given-up':
       return { text: `given up at ${at}`, note: `${reason === undefined ? '' : `${why} `}It was queued on ${member}.` };
     case 'waiting':
