@@ -4,7 +4,7 @@ import { projectFolder } from '../../../shell/testing/project-folder.ts';
 import { checkFiles, filesBelow } from './check-files.ts';
 import { readProject } from './read-project.ts';
 
-const rollUp = `stream|from()|window().period(1m).every(1m)|sum('n')|influxDBOut()`;
+const rollUp = `stream|from().measurement('m')|window().period(1m).every(1m)|sum('n')|influxDBOut().measurement('sums')`;
 const pager = { 'handlers/pager.yaml': 'topic: t\nid: pager\nkind: teams\nmatch: level() != WARNING' };
 const warns = (before: string, more = '') => `stream|from()${before}|alert().warn(lambda: TRUE)${more}.topic('t')`;
 
