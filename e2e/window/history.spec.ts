@@ -110,7 +110,7 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
   await test.step('By rule leads to a backtest of the rule, and to its entries', () => expectSummary(page));
   await test.step('Firing shows the refusal beside the delivery, and a read-only connection offers no change', async () => {
     await onCall.open('Alerts', 'Firing');
-    await expect(onCall.firing.getByRole('row', { name: 'web-2' })).toContainText('duty: failed, no more retries');
+    await expect(onCall.firing.getByRole('row', { name: 'web-2' })).toContainText('duty: refused until corrected');
     await expect(onCall.inspector.getByRole('list', { name: 'Handlers' })).toHaveText(
       /^HTTP POST duty.*refused at.*pager.*delivered at/,
     );

@@ -211,7 +211,7 @@ export type HandlingCause = 'first-owner' | 'delay-ran-out' | 'owner-failed' | '
 
 /** Why a handler gives up on an event (rule D18). */
 export const dropReasons = [
-  /** The receiver has refused the event for good. */
+  /** The receiver has refused the event. Its level may be sent again, as a new event. */
   'refused',
   /** The attempts have failed for as long as `handler-retry-for` allows. */
   'expired',

@@ -82,7 +82,7 @@ test('each cause is one alert that says what is wrong, however many members and 
     `CRITICAL the member ${address} is dead; start it, or remove it with kapacitorctl member remove`,
     `OK the member ${address} is no longer listed as dead`,
     expect.stringMatching(
-      /^CRITICAL the post handler pager of topics? .* has given up on \d alerts? \(.* 400\); kapacitor history lists them, with the error$/,
+      /^CRITICAL the post handler pager of topics? .* has given up on \d alerts? for now \(.* 400\); kapacitor history lists them, with the error$/,
     ),
   ]);
 }, 90_000);

@@ -156,7 +156,7 @@ test('firing lists what any member has, with the state that the window shows, an
         age,
         'main:own:alert2',
         'disk:c:/',
-        expect.stringMatching(/: failed, no more retries$/),
+        expect.stringMatching(/: refused until corrected$/),
         'two lines',
       ],
       ['CRITICAL', age, 't', 'disk:b:/', 'Delivered', any],

@@ -240,7 +240,7 @@ describe('with logins', () => {
     const cookie = await logIn('root');
     for (const one of [place, '']) expect((await get(one, cookie)).words).not.toMatch(/s3cr3t|evil/);
     expect((await shows(place, 'refused', cookie)).words).toMatch(
-      /broken: failed, no more retries.* broken post .* refused: status 400/,
+      /broken: refused until corrected.* broken post .* refused: status 400/,
     );
   });
 

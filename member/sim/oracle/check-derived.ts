@@ -1,5 +1,6 @@
-/** Checks what is made from the alerts: summaries, groups, and what people send again. */
+/** Checks what is made from the alerts: summaries, groups, and what is sent again. */
 import type { Delivery } from '../sim-receiver.ts';
+import { checkRefused } from './check-refused.ts';
 import { groupedTasks } from './handlers.ts';
 import type { Plan } from './plan.ts';
 import type { Outcome } from './play.ts';
@@ -16,6 +17,7 @@ export function checkDerived(plan: Plan, cluster: Outcome, reference: Outcome): 
     ...(plan.hasAggregate ? checkSummaries(plan, cluster) : []),
     ...(plan.hasGroup ? hosts.flatMap((host) => checkGroup(plan, host, cluster, reference)) : []),
     ...checkResends(plan, cluster, reference),
+    ...checkRefused(plan, cluster),
   ].map((problem) => `${plan.faultLevel}: ${problem}`);
 }
 

@@ -1,5 +1,6 @@
 /** Adds to a plan what happens in the life of a fleet: more members, new machines, longer ways for alerts and sparse data. */
 import { Dice } from '../dice.ts';
+import { drawObstacle } from './obstacles.ts';
 import { drawPlan, storm, values, faultLevelOf, type Action, type Fault, type Plan, type Point } from './plan.ts';
 import { hosts, type TaskName } from './scripts.ts';
 
@@ -25,6 +26,7 @@ export function drawFleetPlan(seed: number): Plan {
     hasGroup: dice.chance(0.3),
     // It has its own dice, so that the seeds keep their other draws.
     hasPager: new Dice(seed + 13 * 2 ** 24).chance(0.4),
+    ...drawObstacle(seed),
     faults: drawMachineFaults(dice, base),
     actions: withResends(dice, base),
   };

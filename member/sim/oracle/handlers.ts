@@ -5,7 +5,8 @@ import type { Plan } from './plan.ts';
 /** The tasks whose alerts are grouped by host. More would keep the groups open all the time. */
 export const groupedTasks = ['changes', 'sparse', 'twinM', 'twinP'] as const;
 
-export function handlersOf({ taskTopic, hasAggregate, hasGroup, hasPager, actions }: Plan): readonly HandlerSpec[] {
+export function handlersOf(plan: Plan): readonly HandlerSpec[] {
+  const { taskTopic, hasAggregate, hasGroup, hasPager, actions, obstacle } = plan;
   const post = (topic: string, id: string, match = ''): HandlerSpec => ({
     topic,
     id,
@@ -28,6 +29,7 @@ export function handlersOf({ taskTopic, hasAggregate, hasGroup, hasPager, action
       : []),
     // It only gets what is sent again.
     ...([...actions.values()].some(({ kind }) => kind === 'send-again') ? [post('alerts', 'again', 'FALSE')] : []),
+    ...(obstacle === undefined ? [] : [{ ...post('alerts', 'refusing'), options: { url: 'http://refusing' } }]),
     ...(taskTopic === 'raw' ? [passing('raw', 'publish', { topics: ['alerts'] })] : []),
     ...(hasAggregate ? [aggregate, post('sums', 'post')] : []),
     ...(hasGroup ? [group, post('groups', 'post')] : []),

@@ -10,6 +10,13 @@ test.for([11, 12, 13, 14, 15])('with seed %i, so does a handler in a script', as
   expect((await judgePlan(drawScriptPlan(seed))).violations).toEqual([]);
 });
 
+test.for([
+  [2_000_070, 'a password is corrected while its refusal waits for an owner'],
+  [2_000_087, 'a refused OK is dated anew by a silenced fault'],
+] as const)('refused levels arrive in seed %i, where %s', async ([seed]) => {
+  expect((await runOracle(seed)).violations).toEqual([]);
+});
+
 test.for([31, 32, 33])('with seed %i, so does a cluster in which each save reaches one member', async (seed) => {
   expect((await judgePlan(drawSavePlan(seed))).violations).toEqual([]);
 });

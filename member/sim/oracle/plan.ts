@@ -2,6 +2,7 @@
 import { present } from '../../base/assert.ts';
 import { Dice } from '../dice.ts';
 import type { FileChange } from './load-files.ts';
+import type { ReceiverObstacle } from './obstacles.ts';
 import type { ServiceSave } from './service-saves.ts';
 import type { SpareSave } from './saves.ts';
 import type { ScriptHandlers } from './script-handlers.ts';
@@ -112,6 +113,8 @@ export interface Plan {
   /** When Telegraf gets no answer from a member, and so sends its lines again. The reference gets each line once. */
   readonly timeouts?: readonly Pick<Fault, 'member' | 'from' | 'to'>[];
   readonly influxOutages?: readonly InfluxOutage[];
+  /** One handler's receiver refuses all alerts for a while. The reference's accepts them. */
+  readonly obstacle?: ReceiverObstacle | undefined;
   /** See `WorldSettings`. */
   readonly dnsCacheMs?: number;
   readonly scripts?: ScriptHandlers | undefined;
@@ -181,6 +184,7 @@ export function drawPlan(seed: number, { members, isHealthy }: Pick<Plan, 'membe
 export function* planCuts(current: () => Plan): Iterable<Partial<Plan>> {
   const { tasks, faults, actions } = current();
   yield* [{ hasGroup: false }, { hasPager: false }, { hasAggregate: false }, { timeouts: [] }];
+  if (current().obstacle !== undefined) yield { obstacle: undefined };
   if (current().files !== undefined) yield { files: undefined };
   for (const save of current().serviceSaves ?? [])
     yield { serviceSaves: current().serviceSaves?.filter((other) => other !== save) };
