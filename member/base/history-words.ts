@@ -38,9 +38,3 @@ export const flappingIncidents = 4;
 export function personText({ login, author }: { readonly login: string; readonly author: string }): string {
   return login === '' || author === '' || login === author ? login || author : `${login} (${author})`;
 }
-
-/** Why an OK was not sent at its time, as a clause (rule D54). `task` is empty if a `group` handler has the other alert. */
-export function waitingReason(task: string): string {
-  const holder = task === '' ? 'a group' : `the task ${task}`;
-  return `${holder} still had a fault with this ID, and the OK waits for its end`;
-}
