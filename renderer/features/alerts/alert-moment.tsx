@@ -22,6 +22,7 @@ import { ButtonMenu } from '../../ui/menu.tsx';
 import { chartStart } from './chart-start.ts';
 import { useHistory } from './history/use-history.ts';
 import { momentHeadline, testedValue } from './moment-headline.ts';
+import { withOwnRecoveries } from './own-recoveries.ts';
 
 interface AlertMomentProps {
   readonly alert: {
@@ -89,7 +90,7 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
   const until = isOpen ? {} : { until: new Date(change.atMs + 24 * 60 * minuteMs).toISOString() };
   const read = useHistory(areOriginals ? [] : members, { ...query, ...until }, 15_000, change.level).answer?.page
     .entries;
-  const known = recordedChanges(read ?? entries, id, rule?.type === 'batch');
+  const known = recordedChanges(withOwnRecoveries(read ?? entries, alert.task, isOpen), id, rule?.type === 'batch');
   const changes = known.length > 0 ? known : [change];
   const shown = isOpen ? (changes.findLast(({ level }) => level === change.level) ?? change) : change;
 

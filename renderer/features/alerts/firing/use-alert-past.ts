@@ -5,6 +5,7 @@ import { useHandlers, type TopicHandlers } from '../../../shared/api/topics.ts';
 import { useHasOriginalApi, useHost } from '../../../shared/app/lab-context.tsx';
 import { useNow } from '../../../ui/use-now.ts';
 import { useHistory, useNameOf } from '../history/use-history.ts';
+import { withOwnRecoveries } from '../own-recoveries.ts';
 import { isCurrent, type Change } from './level-spans.ts';
 import { seenChanges } from './seen-changes.ts';
 
@@ -46,7 +47,8 @@ export function useAlertPast(alert: Firing, members: readonly string[]): AlertPa
   const error = answer === null ? history.error : null;
   const isOutdated = (answer !== null && history.error !== null) || Boolean(read?.handlers && read.error);
   const nameOf = useNameOf(answer?.page.members);
-  const changes = answer?.page.entries.toReversed().flatMap((entry) =>
+  const entries = answer === null ? undefined : withOwnRecoveries(answer.page.entries, alert.task, true);
+  const changes = entries?.toReversed().flatMap((entry) =>
     // An ID with a star also finds other alerts.
     entry.kind === 'change' && entry.topic === topic && entry.id === id
       ? {

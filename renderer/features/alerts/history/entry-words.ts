@@ -99,6 +99,8 @@ export function resultWords(result: HandlerResult, member: string, now: number):
       return { text: `given up at ${at}`, note: `${reason === undefined ? '' : `${why} `}It was queued on ${member}.` };
     case 'waiting':
       return { text: error === undefined ? 'being sent' : 'still trying', note: `It is queued on ${member}.` };
+    case 'not-matched':
+      return reason === undefined ? { text: 'not matched', note: '' } : { text: 'not sent', note: why };
     default:
       return { text: outcomeLooks[outcome].name.toLowerCase(), note: (result['held-by'] ?? reason) ? why : '' };
   }
