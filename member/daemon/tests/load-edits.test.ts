@@ -51,7 +51,7 @@ async function loadingMember(files: Readonly<Record<string, string>>, settings =
       }
     },
     /** Such as `90`, `90 off` if the task doesn't run, or `none`. */
-    async limit(id: string): Promise<string> {
+    limit: async (id: string): Promise<string> => {
       const { status, text } = await api.ask('GET', `/tasks/${id}?script-format=raw`);
       if (status === 404) return 'none';
       const { script, vars, executing } = JSON.parse(text);

@@ -67,7 +67,7 @@ describe("D52: a task's file", () => {
     expect(['first', 'second'].map((file) => isCatalogFileOutdated(taskItem, file, facts))).toEqual([true, false]);
   });
 
-  test.for([
+  test.for<[string, readonly Change[]]>([
     ['nothing was changed', []],
     ['the task was disabled and enabled', [{ task: { status: 'disabled' } }, { task: { modifiedNs: 5n } }]],
     ['the edit has failed to run', [{ task: { script: edited, error: 'no such folder' } }]],
