@@ -242,9 +242,11 @@ export async function endEarlierTests(members: Members): Promise<Result<number, 
       const key = JSON.stringify(resend);
       if (sent.has(key)) continue;
 
-      const queued = await sendToEach([member], sendAgain(resend), `send the OK of ${resend.id} again`);
-      if (!queued.ok) return queued;
-      sent.add(key);
+      // With 409, the members have just begun to send it by themselves.
+      const queued = await member.api.send(sendAgain(resend));
+      if (queued.ok) sent.add(key);
+      else if (queued.error.status !== 409)
+        return err(`${member.name} did not send the OK of ${resend.id} again: ${failureCause(queued.error)}`);
     }
     return ok(refused.value.length);
   };

@@ -55,7 +55,7 @@ export function scriptDeliveryStages(
   return [{ left, commands: [], canForce: true, canGiveUp: true, run }];
 }
 
-/** A refused OK is sent only on request. If that fails, the wait finds the refusal again. */
+/** The members may take long to send a refused OK again, or never do. If this fails, the wait finds the refusal again. */
 async function resendRefused(cluster: RuleCluster, task: string): Promise<void> {
   for (const member of cluster.answering()) {
     const api = cluster.api(member);

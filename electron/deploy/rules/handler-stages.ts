@@ -223,7 +223,7 @@ async function fetchFindings(
   const [first] = cluster.answering();
   if (first === undefined) return err(nobodyAnswers);
 
-  // A refused OK is sent only on request. If this one fails, the refusal is found again below.
+  // The members may take long to send a refused OK again, or never do. If this request fails, the refusal is found again below.
   const leaving = distinctHandlers(handlers);
   const isImpatient = isOptional || targets.isForced === true;
   const resends = resendsRefused(options) && !cluster.isOriginal(first);
