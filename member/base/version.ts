@@ -3,7 +3,7 @@ declare const BUILD_DOWNLOADS: string | undefined;
 
 /** Describes this build. `compatible` is the Kapacitor version whose API and behaviour it follows. */
 export const version = {
-  product: '0.11.0',
+  product: '1.0.0',
   compatible: '1.5.4',
   branch: 'main',
   /** The commit is injected at build time, so there is none when the program runs from source. */

@@ -92,7 +92,7 @@ spec:
       containers:
         - name: member
           # Replace this with the name under which you have pushed the image.
-          image: registry.example.com/kapacitor-member:0.11.0
+          image: registry.example.com/kapacitor-member:1.0.0
           env:
             - name: POD
               valueFrom: { fieldRef: { fieldPath: metadata.name } }

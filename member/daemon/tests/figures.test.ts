@@ -38,7 +38,7 @@ test('metrics include members, alerts, handlers, points, tasks and memory; load 
   expect(text).toMatch(/^kapacitor_points_received_total\{.*measurement="m"\} 2$/m);
   expect(text).toMatch(/^kapacitor_memory_bytes \d{7,}$/m);
   const health = await fetch(`${origin}/health`);
-  expect([health.status, await health.json()]).toEqual([200, { status: 'pass', release: '0.11.0', reasons: [] }]);
+  expect([health.status, await health.json()]).toEqual([200, { status: 'pass', release: '1.0.0', reasons: [] }]);
 });
 
 test('every metric that the alerting rules read exists before the first alert, and its counters are 0', async () => {
