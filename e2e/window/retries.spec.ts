@@ -51,7 +51,7 @@ test('a failing receiver: its backlog, the retries and the handover, then recove
     status = 400;
     await lab.runFromPalette('end web-03', 'End the alert for web-03');
     await expect(await lab.alerts.choose('OK', 'cpu_high:web-03')).toContainText('partly delivered');
-    await expect(lab.alerts.outcome).toContainText('gave up after 1 failed attempt: the receiver refused it');
+    await expect(lab.alerts.outcome).toContainText('gave up for now after 1 failed attempt: the receiver refused it');
   } finally {
     receiver.closeAllConnections();
     receiver.close();

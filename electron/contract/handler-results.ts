@@ -16,6 +16,8 @@ export interface HandlerResult {
   readonly error: string;
   /** Why the handler gave up. Null if it hasn't, or if the member is too old to say. */
   readonly reason: DropReason | null;
+  /** Set if the members send the event's level again while it lasts. */
+  readonly isForNow?: true;
 }
 
 export const dropReasonText: Readonly<Record<DropReason, string>> = {
@@ -93,5 +95,6 @@ function resultOf(steps: readonly AlertStep[], completeAt: number | null): Handl
     failures: failed.reduce((sum, { failures }) => sum + (failures?.count ?? 1), 0),
     error: last === undefined ? '' : readHandlerNote(last).detail,
     reason,
+    ...(gaveUp?.isForNow && { isForNow: true }),
   };
 }

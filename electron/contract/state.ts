@@ -144,6 +144,8 @@ export const alertStep = z.object({
   hold: z.object({ by: z.enum(['silence', 'acknowledgement', 'inhibitor']), reason: z.string() }).exactOptional(),
   /** For `gave-up`. */
   reason: z.enum(dropReasons).exactOptional(),
+  /** For `gave-up`: the members send the event's level again while it lasts. */
+  isForNow: z.literal(true).exactOptional(),
   /** For `took-over`: the owners that tried first and did not get through to the receiver. */
   unable: z.array(z.string()).exactOptional(),
 });

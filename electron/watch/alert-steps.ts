@@ -98,8 +98,9 @@ export function stepOf(observation: EventObservation, nameOf: (id: string) => st
       return { ...step('failed', note), failures: { count: 1, times: [at], retryAt } };
     }
     case 'delivery-dropped': {
-      const { handler, handlerKind, error, reason } = observation;
-      return { ...step('gave-up', handlerNote(handler, handlerKind, error ?? '')), reason };
+      const { handler, handlerKind, error, reason, isForNow } = observation;
+      const note = handlerNote(handler, handlerKind, error ?? '');
+      return { ...step('gave-up', note), reason, ...(isForNow && { isForNow }) };
     }
     case 'change-missed':
     case 'delivered-twice':

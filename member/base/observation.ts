@@ -164,6 +164,8 @@ export type AlertObservation =
         readonly handlerKind: string;
         readonly reason: DropReason;
         readonly error: string | null;
+        /** Set if the members send the event's level again while it lasts (rule D18). */
+        readonly isForNow?: true;
       })
   /** A handler gets this OK only later, because the task `holder` has a fault with its ID (rule D54). */
   | ({ readonly kind: 'ok-waiting' } & Pick<EventRef, 'topic' | 'event' | 'key'> & {

@@ -101,7 +101,8 @@ export class ClusterLog {
           this.#backlogTimer ??= setTimeout(() => this.#backlogs(), firstBacklogMs).unref();
         return undefined;
       case 'delivery-dropped': {
-        const { topic, handler, event, level, reason, error: last } = observation;
+        const { topic, handler, event, level, reason, error: last, isForNow } = observation;
+        const outlook: LogField[] = isForNow === true ? [['sent-again', 'while its level lasts']] : [];
         const what: LogField[] = [
           ['handler', `${topic}/${handler}`],
           ['reason', reason],
@@ -111,7 +112,7 @@ export class ClusterLog {
         return this.#burst(`gave up ${topic} ${handler} ${reason}`, () =>
           reason === 'merged'
             ? info('merged a repeated alert, because its receiver is failing', ...what)
-            : error('gave up on an alert', ...what, ['err', last ?? '']),
+            : error('gave up on an alert', ...what, ['err', last ?? ''], ...outlook),
         );
       }
       case 'ok-waiting':

@@ -25,7 +25,7 @@ export function HandlerBacklog({ line }: { readonly line: HandlerLine }): ReactE
         <p className="num font-medium text-ink-1">
           {backlog.waiting === 0 ? 'Nothing waiting' : `${counted(backlog.waiting, 'event')} waiting`}
           {backlog.oldest !== null && `; the oldest, ${backlog.oldest.event}, for ${age(backlog.oldest.ms)}`}
-          {backlog.givenUp > 0 && `; gave up on ${counted(backlog.givenUp, 'event')}`}
+          {backlog.givenUp > 0 && `; failed to send ${counted(backlog.givenUp, 'event')}`}
         </p>
       )}
       {backlog?.lastError && (

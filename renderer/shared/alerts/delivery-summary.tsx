@@ -40,7 +40,9 @@ export function DeliverySummary({
   if (trouble !== undefined)
     return <Trouble icon={CircleX} ink="text-dead" text={trouble.label} error={backlog?.lastError?.text} />;
   if (backlog !== undefined && backlog.givenUp > 0)
-    return <Trouble icon={CircleAlert} ink="text-suspect" text={`Gave up on ${counted(backlog.givenUp, 'event')}`} />;
+    return (
+      <Trouble icon={CircleAlert} ink="text-suspect" text={`Failed to send ${counted(backlog.givenUp, 'event')}`} />
+    );
 
   return <>{isKnown ? 'Nothing waiting' : 'Unknown'}</>;
 }

@@ -4,7 +4,7 @@ import { isTrouble, type Problem } from '../../../electron/contract/verdict/prob
 const labels: Readonly<Record<string, string>> = {
   'handler-unusable': 'Can’t send',
   'alerts-refused': 'Refuses alerts',
-  'handler-gave-up': 'Has given up alerts',
+  'handler-gave-up': 'Has failed to send alerts',
   'handler-behind': 'Alerts are waiting',
 };
 

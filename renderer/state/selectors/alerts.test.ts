@@ -181,6 +181,14 @@ describe('a receiver that fails', () => {
     ).toHaveLength(2);
   });
 
+  test('a refusal whose level is sent again is not called final', () => {
+    const end = aStep('gave-up', first, 61_000, { note: 'pager: post, 404', reason: 'refused', isForNow: true });
+    const alert = anAlert({ owners: [first, second], outcome: 'failed', steps: [...steps, end] });
+    expect(sentence(alert)).toContain(
+      'Handler pager gave up for now after 48 failed attempts: the receiver refused it.',
+    );
+  });
+
   test('giving up is shown with its reason', () => {
     const end = [
       aStep('gave-up', first, 61_000, { note: 'pager: post, 503', reason: 'expired' }),

@@ -14,6 +14,8 @@ export { dropReasonText };
 
 const timesText = (count: number): string => (count === 1 ? 'once' : `${figure(count)} times`);
 
+const gaveUp = ({ isForNow }: Pick<AlertStep, 'isForNow'>): string => (isForNow ? 'gave up for now' : 'gave up');
+
 /** A sentence for each handler that did not deliver the event at its first attempt. Empty if there is none. */
 export function retrySentences(alert: AlertRecord): string {
   return [...new Set(handlerResults(alert).flatMap((result) => resultSentence(result, startOf(alert))))].join(' ');
@@ -27,7 +29,8 @@ function resultSentence(result: HandlerResult, start: number): readonly string[]
     return failures === 0 ? [] : [`Handler ${handler} got through${attempts}, ${duration(acceptedAt - start)} late.`];
   if (state === 'retrying')
     return [`Handler ${handler} has failed ${timesText(failures)} and will be retried.${lastError}`];
-  return [`Handler ${handler} gave up${attempts}${reason === null ? '' : `: ${dropReasonText[reason]}`}.${lastError}`];
+  const cause = reason === null ? '' : `: ${dropReasonText[reason]}`;
+  return [`Handler ${handler} ${gaveUp(result)}${attempts}${cause}.${lastError}`];
 }
 
 /** A handler that delivered the event only after failures. The first delivery then says little about the delay. */
@@ -44,5 +47,5 @@ export function failureText(step: AlertStep): string {
 }
 
 export function gaveUpText(step: AlertStep): string {
-  return `Handler ${readHandlerNote(step).handler} gave up: ${dropReasonText[step.reason ?? 'refused']}`;
+  return `Handler ${readHandlerNote(step).handler} ${gaveUp(step)}: ${dropReasonText[step.reason ?? 'refused']}`;
 }
