@@ -76,7 +76,10 @@ export class QueryTimer {
   /** Returns the run that must be made now, if there is one. */
   takeDue(nowMs: Millis): DueRun | undefined {
     if (nowMs < this.deadline || this.#hold()) return undefined;
-    if (this.#scheduledEarlyMs !== undefined) return void this.#plan(nowMs - this.#scheduledEarlyMs);
+    if (this.#scheduledEarlyMs !== undefined) {
+      this.#plan(nowMs - this.#scheduledEarlyMs);
+      return undefined;
+    }
 
     const everyNs = this.#everyNs;
     const dueNs = this.#dueNs;
@@ -87,9 +90,13 @@ export class QueryTimer {
       return { dueNs: wallNs, skipsData };
     }
 
-    // The clock was set back. Waiting for the old time would leave the data unwatched until then.
-    if (everyNs !== 0n && dueNs - wallNs > everyNs) return void this.#plan();
-    if (wallNs < dueNs) return void this.#waitUntil(dueNs, wallNs);
+    if (wallNs < dueNs) {
+      // If the clock was set back, waiting for the old time would leave the data unwatched until then.
+      const isSetBack = everyNs !== 0n && dueNs - wallNs > everyNs;
+      if (isSetBack) this.#plan();
+      else this.#waitUntil(dueNs, wallNs);
+      return undefined;
+    }
 
     const alignedNs = everyNs === 0n ? dueNs : truncateNs(wallNs, everyNs);
     this.#plan();
