@@ -53,7 +53,7 @@ export const metrics: readonly Metric[] = [
   counter(
     'handler_given_up',
     ['handler_backlogs', 'given_up'],
-    'Events that a handler has stopped trying to deliver. The log gives the reason.',
+    'Events that a handler has stopped retrying, also if their level is sent again later. The log gives the reason.',
   ),
   gauge('handler_last_error_timestamp_seconds', ['handler_errors', 'at_ms', 1_000], "When a handler's last error was."),
   counter('points_received', ['ingress', 'points_received'], 'Points received.'),
