@@ -39,7 +39,9 @@ export function waitForHolder(context: StepContext<OwnershipState>, queue: Handl
   const holder = isCleared ? undefined : holdingTask(state, queue, feeds, due);
   if (holder !== undefined && !endsWholeId(spec, publication)) return undefined;
 
-  endEarlierWaits(context, queue, publication, holder !== undefined);
+  // Sent now, the others' OKs would queue up behind a page in the backlog, and be outdated. So they lead that page.
+  const pageFollows = !isCleared && (backlog ?? []).some((later) => later.publication.level !== 'OK');
+  endEarlierWaits(context, queue, publication, holder !== undefined || pageFollows);
   if (holder === undefined) return undefined;
 
   const heads = feeds.flatMap(({ topic }) => headsOf(topic, event));
@@ -64,11 +66,11 @@ function endEarlierWaits(
   context: StepContext<OwnershipState>,
   { spec }: HandlerQueue,
   ok: Publication,
-  isStillHeld: boolean,
+  othersWaitOn: boolean,
 ): void {
   for (const earlier of waitingOksOf(context.state, ok.event)) {
     const isOtherRules = sourceOf(earlier.publication) !== sourceOf(ok);
-    if (!isSameReceiver(earlier.spec, spec) || (isOtherRules && isStillHeld)) continue;
+    if (!isSameReceiver(earlier.spec, spec) || (isOtherRules && othersWaitOn)) continue;
 
     endWait(context, earlier);
     // The receiver may keep the rules apart, or refuse one of the OKs.
