@@ -11,7 +11,7 @@ import { eventKey, eventRef } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import type { PlacedState, Register } from '../model/register.ts';
 import { isAbove } from '../model/roster.ts';
-import { hasNewFaults, stillOpen } from '../model/summary.ts';
+import { hasNewFaults } from '../model/summary.ts';
 import { sourceBefore } from '../ownership/deduplication-facts.ts';
 import { isSameReceiver } from '../ownership/holders.ts';
 import { pendingOf } from '../ownership/pending.ts';
@@ -89,7 +89,8 @@ function leadsOfSummary(
   last: SourceState,
 ): readonly LocalFacts[] {
   const { level, timeNs, placeNs, durationNs, message, followers = [] } = last;
-  const details = `${last.details.slice(0, -stillOpen.length)}\nA new alert follows.`;
+  // The last summary has listed its events already.
+  const details = 'A new alert follows.';
   const ok: Publication = { ...page, level: 'OK', timeNs, placeNs, durationNs, message, details, series: [] };
   if (isChat(queue.spec) || judgeMatch(queue, ok, level, follows(queue, { followers })).kind !== 'send') return [];
 
