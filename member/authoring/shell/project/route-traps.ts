@@ -124,7 +124,8 @@ export class RouteTraps {
 
     return [...this.#sameIds.rivalsOf(id)].map(([topic, [first, ...more]]) => {
       const others = more.length === 0 ? `the task ${first}` : `the tasks ${first} and ${more.length} more`;
-      const cause = `In the topic ${topic}, alerts of ${others} can have the same ID as this task's, so a pager has one incident for both, and an OK waits for the other's fault.`;
+      const effect = "a pager has one incident for both, and an OK waits for the other's fault";
+      const cause = `In the topic ${topic}, alerts of ${others} can have the same ID as this task's, so ${effect}.`;
       const remedy = 'Unless they watch different series, put {{ .TaskName }} into .id().';
       return { severity: 'note', rule: 'same-id', key: 'topic', message: `${cause} ${remedy}` };
     });
