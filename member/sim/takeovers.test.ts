@@ -36,6 +36,18 @@ describe.for([1, 3])('with %i members', (count) => {
     expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'a=CRITICAL']);
   });
 
+  test("after a rename in which both tasks have run, the first look at Firing doesn't list the old one", async () => {
+    const bench = await TaskBench.open(count, { old: script }, { sharing: [] });
+    await bench.feed(2, { a: 9 });
+    bench.cluster.define('new', script);
+    await bench.feed(3, { a: 9 });
+    bench.cluster.delete('old');
+    await bench.feed(8, { a: 9 });
+    await bench.feed(2, { a: 1 });
+
+    expect([tasksOf(bench), bench.told()]).toEqual([[], ['a=CRITICAL', 'a=OK']]);
+  });
+
   test('a task takes nothing over while its own data shows another level', async () => {
     const bench = await TaskBench.open(count, { old: script });
     await bench.feed(2, { a: 9 });
