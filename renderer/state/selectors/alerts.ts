@@ -325,7 +325,11 @@ function stepWords(
     case 'failed':
       return { did: failureText(step), outcome: 'failed', tone: 'bad' };
     case 'gave-up':
-      return { did: gaveUpText(step), outcome: 'given up', tone: step.reason === 'merged' ? 'plain' : 'bad' };
+      return {
+        did: gaveUpText(step),
+        outcome: step.isForNow ? 'refused' : 'given up',
+        tone: step.reason === 'merged' ? 'plain' : 'bad',
+      };
     case 'told':
       return { did: `Learned that the event had been handled${phrase}`, outcome: 'notified', tone: 'plain' };
     case 'dropped':

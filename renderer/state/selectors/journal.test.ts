@@ -60,12 +60,14 @@ test('tells of retries, a handover and giving up', () => {
     filmLine({ at: 0, kind: 'state', state: host }) +
       seen(1_000, 1, { ...about, kind: 'handler-attempt', retryInMs: 2_000 }) +
       seen(2_000, 3, { ...about, kind: 'owner-took-over', unable: [idOf(1)] }) +
-      seen(3_000, 3, { ...about, kind: 'delivery-dropped', reason: 'expired' }),
+      seen(3_000, 3, { ...about, kind: 'delivery-dropped', reason: 'expired' }) +
+      seen(3_500, 3, { ...about, kind: 'delivery-dropped', reason: 'refused', isForNow: true }),
   );
   const lines = journalAround({ film, host, statusLog: { since: 0, statuses: {}, faults: [] } }, 2_000, false);
-  expect(lines.slice(0, 3).map(({ text }) => text)).toEqual([
+  expect(lines.slice(0, 4).map(({ text }) => text)).toEqual([
     'Handler pager failed on CRITICAL web-03 and retries in 2 s: 503',
     'Takes over CRITICAL web-03, because 1 did not get through',
     'Handler pager gives up on CRITICAL web-03: the time for retries ran out',
+    'Handler pager gives up on CRITICAL web-03 for now: the receiver refused it',
   ]);
 });

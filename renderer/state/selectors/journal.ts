@@ -44,6 +44,7 @@ type Teller = (fields: {
   readonly names: (field: string) => string;
   readonly number: (field: string) => number;
   readonly text: (field: string) => string;
+  readonly flag: (field: string) => boolean;
   /** The alert event's level and short name, such as `CRITICAL web-03`. */
   readonly event: string;
 }) => Words | null;
@@ -101,10 +102,10 @@ const tellers: Readonly<Record<string, Teller>> = {
     const retry = number('retryInMs') === 0 ? '' : ` and retries in ${duration(number('retryInMs'))}`;
     return { text: `Handler ${text('handler')} failed on ${event}${retry}: ${text('error')}`, isStrong: true };
   },
-  'delivery-dropped': ({ event, text }) => {
+  'delivery-dropped': ({ event, text, flag }) => {
     const reason = ownOf(dropReasonText, text('reason')) ?? text('reason');
     return {
-      text: `Handler ${text('handler')} gives up on ${event}: ${reason}`,
+      text: `Handler ${text('handler')} gives up on ${event}${flag('isForNow') ? ' for now' : ''}: ${reason}`,
       isStrong: text('reason') !== 'merged',
     };
   },
@@ -139,6 +140,7 @@ function wordsOf({ member: observer, observation }: ObservationNotice, members: 
     names: (field) => listed(readTexts(observation, field).map((each) => numberOf(nameOf(members, each)))),
     number: (field) => readNumber(observation, field) ?? 0,
     text,
+    flag: (field) => observation[field] === true,
     event: `${text('level')} ${shortEvent(text('event'))}`.trim(),
   });
 }
