@@ -8,12 +8,14 @@ import { batchCall, findBatchFile } from './batch-file.ts';
 
 /** How much of a program's output to keep: enough for an error message. */
 const keptOutputBytes = 64 * 1024;
+/** A job that a program leaves running keeps its pipes open. The program's own output has arrived by this time. */
+const outputGraceMs = 100;
 /** The errors of a system that has run out of processes, memory or file handles for the moment. */
 const shortages: ReadonlySet<string> = new Set(['EAGAIN', 'ENOMEM', 'EMFILE', 'ENFILE']);
 
 /**
- * Runs a program and kills it when the timeout expires (null means no timeout). Returns an error only if the program
- * could not be started, because one that has run must not be run again.
+ * Runs a program until it exits, and kills it when the timeout expires (null means no timeout). Returns an error only
+ * if the program could not be started, because one that has run must not be run again.
  */
 export function runCommand(command: {
   readonly program: string;
@@ -42,9 +44,11 @@ export function runCommand(command: {
     child.on('error', ({ code = '', message: reason }: NodeJS.ErrnoException) =>
       finish(err({ kind: shortages.has(code) ? 'unavailable' : 'sender-refused', reason })),
     );
-    child.on('close', (code, signal) => {
-      const failure = code === 0 ? '' : endText(code, signal);
-      finish(ok({ failure, output }));
+    child.on('exit', (code, signal) => {
+      const end = (): void => finish(ok({ failure: code === 0 ? '' : endText(code, signal), output }));
+      clearTimeout(timer);
+      timer = setTimeout(end, outputGraceMs);
+      child.on('close', end);
     });
     if (limitMs !== null) {
       timer = setTimeout(() => {

@@ -1,4 +1,6 @@
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import { createServer as createTcpServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -174,6 +176,18 @@ test.each<[string, string, number | null, unknown]>([
   ['takes too long', 'exec sleep 5', 50, { ok: true, value: { failure: 'took longer than 50 ms', output: '' } }],
 ])('a program that %s', async (_name, script, limitMs, expected) => {
   expect(await runCommand({ program: '/bin/sh', args: ['-c', script], input: 'hello\n', limitMs })).toEqual(expected);
+});
+
+test('a program is done when it exits, and the job that it has started runs on and may print', async () => {
+  const [go, done] = ['go', 'done'].map((name) => join(folder(), name));
+  execFileSync('mkfifo', [go]);
+  const script = 'echo started; (read x < "$0"; echo late && echo "$x" > "$1") &';
+
+  const result = await runCommand({ program: '/bin/sh', args: ['-c', script, go, done], input: '', limitMs: null });
+  expect(result).toEqual(ok({ failure: '', output: 'started\n' }));
+
+  await writeFile(go, 'alive\n');
+  await vi.waitFor(() => expect(readFileSync(done, 'utf8')).toBe('alive\n'), { timeout: 10_000 });
 });
 
 test('a missing program gives an error', async () => {
