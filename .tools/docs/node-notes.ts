@@ -255,8 +255,8 @@ recent
   sample: { args: ['count or duration'] },
   sideload: {
     notes:
-      'Each file is a YAML or JSON map, such as `limit: 95`. The first file that has a key wins. Files are read when the ' +
-      'task starts, and at `POST /kapacitor/v1/sideload/reload`. ' +
+      'Each file is a YAML or JSON map, such as `limit: 95`. The first file that has a key wins. Hidden files are skipped. A folder is read ' +
+      'when one of its tasks starts, and at `POST /kapacitor/v1/sideload/reload`. All its tasks then get the new values. ' +
       '[A different threshold for each host](../guides/recipes.md#a-different-threshold-for-each-host) has a whole rule.',
   },
   stateCount: {

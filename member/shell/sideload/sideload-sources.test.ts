@@ -62,30 +62,57 @@ test('a failed reload says why and keeps the previous values', async () => {
   expect(source.files()).toBe(before);
 });
 
-test('a source is shared while it is used, and read again after its last user has left', async () => {
-  const sources = createSideloadSources(logger, {});
+test('a task that starts reads the files as they are now, and the running ones share them', () => {
+  const sources = createSideloadSources(logger, {}, () => 0);
   const first = opened(sources);
-  const second = opened(sources, `file://${folder}/`);
-  expect(second.files()).toBe(first.files());
-  first.close();
-  first.close();
   writeFileSync(join(folder, 'host/a.yml'), 'limit: 9');
-  expect(opened(sources).files()).toBe(second.files());
-  second.close();
-  expect(await sources.reload()).toEqual(ok(undefined));
+
+  const second = opened(sources, `file://${folder}/`);
+  expect(plain(second.files())).toEqual({ 'all.json': { limit: 2 }, 'host/a.yml': { limit: 9 } });
+  expect(first.files()).toBe(second.files());
 });
 
-test('refuses the task if the folder is missing or contains a hidden file', () => {
+test('a task starts with the values of the running ones if a file is broken, and is refused after they have left', () => {
+  const sources = createSideloadSources(logger, {}, () => 0);
+  const first = opened(sources);
+  const before = first.files();
+  writeFileSync(join(folder, 'host/a.yml'), 'limit: [');
+
+  const second = opened(sources);
+  expect(second.files()).toBe(before);
+  first.close();
+  first.close();
+  opened(sources).close();
+  second.close();
+  expect(sources.open(`file://${folder}`).ok).toBe(false);
+});
+
+test('tasks that start together share the read of a slow folder', () => {
+  let nowMs = 0;
+  const sources = createSideloadSources(logger, {}, () => (nowMs += 100));
+  const before = opened(sources).files();
+  expect(opened(sources).files()).toBe(before);
+
+  nowMs += 1_000;
+  expect(opened(sources).files()).not.toBe(before);
+});
+
+test('refuses the task if the folder is missing', () => {
   const sources = createSideloadSources(logger, {});
   expect(sources.open(`file://${folder}/nowhere`)).toEqual(
     err(
       `failed to update sideload cache for source ${quoted('nowhere')}: lstat ${join(folder, 'nowhere')}: no such file or directory`,
     ),
   );
-  writeFileSync(join(folder, '.hidden'), '');
-  expect(sources.open(`file://${folder}`)).toEqual(
-    err(`failed to update sideload cache for source ${quoted()}: invalid relative path`),
-  );
+});
+
+test('skips hidden files and folders', () => {
+  const before = opened(createSideloadSources(logger, {})).files();
+  mkdirSync(join(folder, '.git'));
+  for (const name of ['.gitkeep', '.git/config', 'host/.a.yml.swp', 'host/._a.yml'])
+    writeFileSync(join(folder, name), '\0[');
+
+  expect(opened(createSideloadSources(logger, {})).files()).toEqual(before);
 });
 
 test.each([

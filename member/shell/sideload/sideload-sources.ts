@@ -1,7 +1,7 @@
 /**
- * The folders that `sideload` nodes read. Each is read once, shared by all nodes that reference it, and reloaded on
- * request. Files are read only when a task starts or on a reload, so points never wait for the disk. A failed reload
- * keeps the previous values. Sources that are not folders go to `web-sources.ts`.
+ * The folders that `sideload` nodes read. All nodes that name a folder share its values. Files are read only when such
+ * a task starts or on a reload, so points never wait for the disk. If that fails, the previous values stay. Sources
+ * that are not folders go to `web-sources.ts`.
  */
 import fs, { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -29,11 +29,32 @@ interface Shared {
   files: SideloadFiles;
   users: number;
   readonly urls: Set<string>;
+  /** Until then, a task that starts takes the values as they are. */
+  restsUntilMs: number;
 }
 
-export function createSideloadSources(logger: Logger, access: WebAccess): SideloadSources {
+/** Hundreds of tasks may start together, so a folder that takes longer than this is read for a tenth of the time at most. */
+const quickReadMs = 5;
+
+export function createSideloadSources(
+  logger: Logger,
+  access: WebAccess,
+  nowMs = (): number => performance.now(),
+): SideloadSources {
   const web = createWebSources(access);
   const open = new Map<string, Shared>();
+
+  function refresh(folder: string, shared: Shared): Result<void, string> {
+    const startMs = nowMs();
+    const files = readFolder(folder, logger);
+    const endMs = nowMs();
+    shared.restsUntilMs = endMs + 10 * (endMs - startMs - quickReadMs);
+    if (!files.ok) return files;
+
+    shared.files = files.value;
+    return ok(undefined);
+  }
+
   return {
     open(url, loaded) {
       if (isWebSource(url)) return web.open(url, loaded);
@@ -41,13 +62,14 @@ export function createSideloadSources(logger: Logger, access: WebAccess): Sidelo
       if (!named.ok) return named;
       // Different ways of writing a path must map to the same source.
       const folder = resolve(named.value);
-      let shared = open.get(folder);
-      if (shared === undefined) {
-        const files = readFolder(folder, logger);
-        if (!files.ok) return files;
-        shared = { files: files.value, users: 0, urls: new Set() };
-        open.set(folder, shared);
+      const shared = open.get(folder) ?? { files: new Map(), users: 0, urls: new Set(), restsUntilMs: 0 };
+      const read = nowMs() >= shared.restsUntilMs ? refresh(folder, shared) : ok(undefined);
+      if (!read.ok) {
+        if (shared.users === 0) return read;
+        logger.error('a task starts with the earlier sideload values', ['err', read.error]);
       }
+
+      open.set(folder, shared);
       shared.users++;
       shared.urls.add(url);
       return ok(sourceOf(shared, () => open.delete(folder)));
@@ -56,9 +78,8 @@ export function createSideloadSources(logger: Logger, access: WebAccess): Sidelo
     async reload() {
       let [failure] = await web.reload();
       for (const [folder, shared] of open) {
-        const files = readFolder(folder, logger);
-        if (files.ok) shared.files = files.value;
-        else failure ??= `failed to update source ${JSON.stringify(folder)}: ${files.error}`;
+        const read = refresh(folder, shared);
+        if (!read.ok) failure ??= `failed to update source ${JSON.stringify(folder)}: ${read.error}`;
       }
       return failure === undefined ? ok(undefined) : err(failure);
     },
@@ -101,9 +122,10 @@ function readInto(reading: Reading, below: string): string | undefined {
   }
   entries.sort((a, b) => (a.name < b.name ? -1 : 1));
   for (const entry of entries) {
+    // Editors and Git leave hidden files. Kubernetes keeps a ConfigMap's files in a hidden folder, and links to them.
+    if (entry.name.startsWith('.')) continue;
+
     const path = below === '' ? entry.name : `${below}/${entry.name}`;
-    // Kubernetes keeps a ConfigMap's files in such folders, and links to them from the top.
-    if (path.startsWith('..')) continue;
     const problem = isFolder(entry, join(reading.folder, path)) ? readInto(reading, path) : readFile(reading, path);
     if (problem !== undefined) return problem;
   }
@@ -117,8 +139,6 @@ function isFolder(entry: fs.Dirent, path: string): boolean {
 }
 
 function readFile({ files, folder, logger }: Reading, path: string): string | undefined {
-  // Reject hidden files at the top level to match Kapacitor 1.5.4, which mistakes them for files outside the folder.
-  if (path.startsWith('.')) return 'invalid relative path';
   const full = join(folder, path);
   const syntax = syntaxOf(path);
   if (syntax === undefined)
