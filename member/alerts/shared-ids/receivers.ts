@@ -11,8 +11,8 @@ export function isChat({ kind }: HandlerSpec): boolean {
 
 /** Whether the receiver would take this OK for the end of every fault with its ID. */
 export function endsWholeId(spec: HandlerSpec, { event, message }: Publication): boolean {
-  // A rule's own words for its recovery are true in a chat. The default message names only the ID.
-  if (isChat(spec) && !message.startsWith(`${event} is OK`)) return false;
+  // A rule's own words for its recovery are true in a chat. The default message, which an empty one becomes, names only the ID.
+  if (isChat(spec) && message.trim() !== '' && !message.startsWith(`${event} is OK`)) return false;
   // Alerta also knows an alert by its measurement.
   return spec.kind !== 'alerta' && !hasTemplate(spec);
 }
