@@ -326,6 +326,42 @@ test("a member that is cut off doesn't page after the others' OK", async () => {
   expect(bench.told()).toEqual(['a=OK']);
 });
 
+describe("a script's handler that each member serves by itself", () => {
+  const script = `${from}${levels}.id('{{ index .Tags "h" }}').stateChangesOnly().post('http://pager')`;
+
+  test.for([
+    { absence: 'restart', refused: ok, later: critical, told: 'a=CRITICAL' },
+    { absence: 'restart', refused: critical, later: ok, told: 'a=OK' },
+    { absence: 'gap', refused: ok, later: critical, told: 'a=CRITICAL' },
+  ])("gets no old level after a $absence and the others' $told", async ({ absence, refused, later, told }) => {
+    const { bench, cluster, refuse, repair } = await open(3, { t: script });
+    await bench.feed(3, { a: later });
+    cluster.deliveries.splice(0);
+    refuse('status-410');
+    await bench.feed(3, { a: refused });
+
+    if (absence === 'restart') cluster.stop(2);
+    repair();
+    await bench.feed(2, { a: later }, [0, 1]);
+    if (absence === 'restart') await cluster.start(2);
+    await bench.wait(120_000);
+
+    expect(bench.told()).toEqual([told, told]);
+  });
+
+  test('gets all refused levels soon, although no newer data comes and a member is frozen', async () => {
+    const { bench, cluster, refuse, repair } = await open(3, { t: script });
+    refuse('status-410');
+    await bench.feed(2, hosts(300, critical));
+    await bench.wait(5_000);
+    cluster.process(2).freeze();
+    repair();
+    await bench.wait(50_000);
+
+    expect(bench.told()).toHaveLength(2 * 300);
+  });
+});
+
 describe('a member that wakes alone', () => {
   /** The last member is frozen. The others' probes wait in its sockets. */
   async function freezeDuringRefusal(count: number) {

@@ -20,6 +20,9 @@ export interface Candidate extends Sender {
   readonly level: RefusedLevel;
 }
 
+/** Whether a level may be sent now. With `asking`, that will be known in a moment. */
+export type Verdict = 'send' | 'hold' | 'asking';
+
 /** How many levels may be sent now, and which. */
 interface Allowance {
   readonly count: number;
@@ -71,18 +74,23 @@ export class ReceiverPace {
   }
 
   /** The levels to send now. The caller must send them. */
-  choose(state: AlertsState, senders: readonly Sender[], maySend: (candidate: Candidate) => boolean): Candidate[] {
+  choose(state: AlertsState, senders: readonly Sender[], judge: (candidate: Candidate) => Verdict): Candidate[] {
     if (state.nowMs < this.#fromMs) return [];
 
     const allowance = this.#acceptedCount > 0 ? this.#release(state, senders) : this.#probe(state, senders);
     const chosen: Candidate[] = [];
     let heldCount = 0;
+    let isAsking = false;
 
     for (const candidate of allowance.count > 0 ? candidatesOf(allowance) : []) {
-      if (!maySend(candidate)) heldCount++;
+      const verdict = judge(candidate);
+      if (verdict === 'hold') heldCount++;
+      else if (verdict === 'asking') isAsking = true;
       else if (chosen.push(candidate) >= allowance.count) break;
     }
+    if (chosen.length === 0 && isAsking) return [];
 
+    this.#acceptedCount = 0;
     if (chosen.length === 0) this.waitUntil(state.nowMs + Math.min(heldCount, longestRestMs));
     if (chosen.some(({ level }) => concernsAll(level))) this.#triedMs = state.nowMs;
     return chosen;
@@ -92,7 +100,6 @@ export class ReceiverPace {
   #release(state: AlertsState, senders: readonly Sender[]): Allowance {
     const waitingCount = senders.reduce((sum, { queue }) => sum + queue.fresh.size, 0);
     const count = Math.min(2 * this.#acceptedCount, mostAtOnce) - waitingCount;
-    this.#acceptedCount = 0;
 
     // A web firewall may refuse one alert with 403, and accept all others.
     const isRested = ({ change, result, tries }: RefusedLevel): boolean =>

@@ -10,20 +10,24 @@ import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { feedOf } from '../../alerts/model/script-topic.ts';
 import { receiverKey } from '../../alerts/ownership/holders.ts';
 import { canAnswer } from '../../alerts/peers/reachability.ts';
+import { eventState } from '../../alerts/queries.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import type { Millis } from '../../base/deadline.ts';
 import { remembered } from '../../base/remembered.ts';
 import type { AlertsLink } from '../links/alerts-link.ts';
 import type { ClockPort, Timer } from '../ports.ts';
+import type { OpinionPeers } from '../questions/opinion-peers.ts';
 import { HandlerWatch } from './handler-watch.ts';
 import { maySend, type Rules } from './may-send.ts';
-import { ReceiverPace, type Candidate, type Sender } from './receiver-pace.ts';
+import { NewerLevels } from './newer-levels.ts';
+import { ReceiverPace, type Candidate, type Sender, type Verdict } from './receiver-pace.ts';
 import { handlerKey, refusedLevels, type RefusedLevel } from './refused-levels.ts';
 
 export interface ResenderOptions {
   readonly alerts: AlertsLink;
   readonly rules: Rules;
   readonly clock: ClockPort;
+  readonly peers: OpinionPeers;
   /** Whether this member may still lack the others' events. */
   readonly isBehind: () => boolean;
 }
@@ -47,6 +51,7 @@ const afterChangeMs = 3_000;
 
 export class Resender {
   readonly #options: ResenderOptions;
+  readonly #newerLevels: NewerLevels;
   /** Null before the start, and after the stop. */
   #settingsOf: SettingsOf | null = null;
   #started = { ms: 0, wallMs: 0 };
@@ -61,6 +66,7 @@ export class Resender {
 
   constructor(options: ResenderOptions) {
     this.#options = options;
+    this.#newerLevels = new NewerLevels(options.peers, options.clock, (question) => options.rules.opinionOf(question));
   }
 
   /** Call this once the tasks have started. */
@@ -107,7 +113,7 @@ export class Resender {
   }
 
   #look(settingsOf: SettingsOf): void {
-    const { alerts, rules, isBehind } = this.#options;
+    const { alerts, isBehind } = this.#options;
     const { state } = alerts;
     // The core's clocks stand still between its steps.
     alerts.step({ kind: 'wake' });
@@ -121,8 +127,21 @@ export class Resender {
     if (!isSettled || isBehind() || !reachesHalf(state)) return;
 
     for (const [pace, senders] of receivers)
-      for (const candidate of pace.choose(state, senders, ({ queue, level }) => maySend(state, rules, queue, level)))
-        this.#send(candidate);
+      for (const candidate of pace.choose(state, senders, (one) => this.#judge(one))) this.#send(candidate);
+  }
+
+  #judge({ queue, level }: Candidate): Verdict {
+    const { alerts, rules } = this.#options;
+    const { state } = alerts;
+    const { topic, event } = level.change;
+    if (!maySend(state, rules, queue, level)) return 'hold';
+
+    const seen = eventState(state, topic, event);
+    if (seen === undefined || state.topics.get(topic)?.isInline !== true) return 'send';
+
+    const isOvertaken = this.#newerLevels.exist(topic, event, seen);
+    if (isOvertaken === null) return 'asking';
+    return isOvertaken ? 'hold' : 'send';
   }
 
   #readHistory(settingsOf: SettingsOf): void {
