@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
@@ -180,8 +179,7 @@ test.each<[string, string, number | null, unknown]>([
 
 test('a program is done when it exits, and the job that it has started runs on and may print', async () => {
   const [go, done] = ['go', 'done'].map((name) => join(folder(), name));
-  execFileSync('mkfifo', [go]);
-  const script = 'echo started; (read x < "$0"; echo late && echo "$x" > "$1") &';
+  const script = 'mkfifo "$0"; echo started; (read x < "$0"; echo late && echo "$x" > "$1") &';
 
   const result = await runCommand({ program: '/bin/sh', args: ['-c', script, go, done], input: '', limitMs: null });
   expect(result).toEqual(ok({ failure: '', output: 'started\n' }));
