@@ -73,8 +73,6 @@ test('a pasted script gets what it needs, and its view does not deny what went s
   const trial = lab.tasks.view;
   await lab.tasks.tryOn('Last 5 minutes');
   await labFetch(`${api}/write?db=shop`, { method: 'POST', body: 'orders n=1' });
-  await expect(trial).toContainText('orders has arrived without a retention policy');
-  await labFetch(`${api}/write?db=shop&rp=autogen`, { method: 'POST', body: 'orders n=1' });
   await expect(trial).toContainText('The members have received orders');
 });
 

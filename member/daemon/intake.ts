@@ -1,5 +1,6 @@
 /** Connects arriving points to the member's tasks, its recordings and its memory limits. */
 import type { LineProtocolParser } from '../influx/line-protocol/parse.ts';
+import { policiesFedBy } from '../pipeline/default-policy.ts';
 import { createDataNotices } from '../shell/intake/data-notices.ts';
 import { Intake } from '../shell/intake/intake.ts';
 import { WriteQueue } from '../shell/intake/write-queue.ts';
@@ -31,12 +32,15 @@ export function startIntake({ parser, member, runner, recordings, settled }: Int
     settled,
   });
   const isRead = (db: string, rp: string, measurement: string): boolean =>
-    runner.isRead(db, rp, measurement) || recordings.recordings.isRecordingStream;
+    policiesFedBy(rp).some((policy) => runner.isRead(db, policy, measurement)) ||
+    recordings.recordings.isRecordingStream;
   const writes = new WriteQueue({
     parser,
     intake,
     isRead,
-    onGap: (db, rp) => member.tasks.dataRefused(db, rp),
+    onGap(db, rp) {
+      for (const policy of policiesFedBy(rp)) member.tasks.dataRefused(db, policy);
+    },
     nowMs: systemClock.nowMs,
     nowNs: member.clock.wallNs,
     mustWait: () => member.clock.isCheckingStep(),

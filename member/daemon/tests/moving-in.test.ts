@@ -87,14 +87,17 @@ test('reports bad writes as InfluxDB 2 and 3 do, and keeps the good lines unless
     ]);
   }));
 
-test('counts the points that no task reads, and warns about those that lack a retention policy', () =>
+test("counts the points that no task reads, and warns if they miss the tasks' policy", () =>
   withTask(async () => {
     await post('/write?db=other&rp=autogen', 'm v=1');
     expect(await warnings()).not.toContain('no task reads');
-    await post('/write?db=d', 'm v=1\nm v=2');
-    expect(await warnings()).toContain('no task reads the points written to "d" without a retention policy');
+    await api.define({ id: 'weekly', script: 'stream|from()|log()', dbrps: [{ db: 'e', rp: 'week' }] });
+    await post('/write?db=e', 'm v=1\nm v=2');
+
+    expect(await warnings()).toContain('no task reads the points written to "e" without a retention policy');
     const metrics = await (await fetch(new URL('/metrics', api.url))).text();
-    expect(metrics).toContain('kapacitor_points_unread_total{database="d",retention_policy=""} 2');
+    expect(metrics).toContain('kapacitor_points_unread_total{database="e",retention_policy=""} 2');
+    await api.delete('/tasks/weekly');
   }));
 
 test('lets Chronograf add a workspace, and tells it that Flux tasks are off', async () => {

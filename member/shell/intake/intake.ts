@@ -12,6 +12,7 @@
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import { noPoints } from '../../influx/line-protocol/bad-lines.ts';
+import { defaultPolicy, inDefaultPolicy } from '../../pipeline/default-policy.ts';
 import type { Bookmark } from '../../pipeline/engine/slices.ts';
 import { backlogLimit, type TaskRunner } from '../../tasks/task-runner.ts';
 import type { Statistic } from '../statistics/statistics.ts';
@@ -103,7 +104,36 @@ export class Intake {
   ): Promise<void> | undefined => {
     this.invalidLines += body.invalidLines ?? 0;
     if (body.rowCount === 0) return undefined;
+    if (rp === '') return this.acceptWithoutPolicy(body, db, way);
+
     this.note(body, db, rp, way);
+    this.inspect(body, db, rp, way);
+    return this.enter(body, db, rp, way);
+  };
+
+  /** Gives the points to the tasks that read `autogen`, and then to those that read the empty policy. */
+  private acceptWithoutPolicy(body: WriteBody, db: string, way: IntakeWay): Promise<void> | undefined {
+    const { runner, tap } = this.options;
+    const named = inDefaultPolicy(body);
+    this.note(named, db, defaultPolicy, way);
+    tap(body);
+    this.inspect(body, db, '', way);
+    const pending = this.enter(named, db, defaultPolicy, way);
+
+    const isEmptyPolicyRead = runner.hasTargets(db, '');
+    if (isEmptyPolicyRead) runner.countIngress(body, db, '');
+    // Bodies are delivered in order, so the second promise covers the first.
+    return isEmptyPolicyRead || this.isStarting ? (this.enter(body, db, '', way) ?? pending) : pending;
+  }
+
+  /** Looks for points that no task reads, or that are dated in the future. */
+  private inspect(body: WriteBody, db: string, rp: string, way: IntakeWay): void {
+    if (this.isStarting || this.unread.isRead(db, rp)) this.future.check(body);
+    else if (way === 'write_points') this.unread.count(body.rowCount, db, rp, this.options.now());
+  }
+
+  /** Delivers the body at once if nothing else waits, or else queues it. */
+  private enter(body: WriteBody, db: string, rp: string, way: IntakeWay): Promise<void> | undefined {
     if (way === 'write_points') this.options.written(db, rp, body);
     const entry: Waiting = {
       body,
@@ -115,10 +145,7 @@ export class Intake {
       bookmark: { rest: [] },
       done: () => undefined,
     };
-    const now = this.options.now();
-    if (this.isStarting || this.options.runner.hasTargets(db, rp)) this.future.check(body);
-    else if (way === 'write_points') this.unread.count(body.rowCount, db, rp, now);
-    const until = now + sliceMs;
+    const until = this.options.now() + sliceMs;
     if (this.outside.length === 0 && !this.isStarting && !this.isHeld() && this.deliver(entry, until)) {
       if (this.returning.length > 0) this.work(until);
       else this.options.settled();
@@ -128,7 +155,7 @@ export class Intake {
       this.outside.push({ ...entry, done: () => this.whenCalm(resolve) });
       this.schedule();
     });
-  };
+  }
 
   /** Keeps all points until the member's tasks have started, so that the last task gets them too. */
   async holdDuring(start: () => Promise<void>): Promise<void> {

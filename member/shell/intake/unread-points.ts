@@ -1,5 +1,6 @@
 /** Counts the written points that no task reads, and warns if they were probably meant for a task. */
 import { warning, type Warning } from '../../health/warnings/warning.ts';
+import { policiesFedBy } from '../../pipeline/default-policy.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
 import type { Statistic } from '../statistics/statistics.ts';
 
@@ -24,6 +25,11 @@ export class UnreadPoints {
   constructor(runner: UnreadPoints['runner'], now: () => number) {
     this.runner = runner;
     this.now = now;
+  }
+
+  /** Whether any task gets the points that are written to this database and policy. */
+  isRead(db: string, rp: string): boolean {
+    return policiesFedBy(rp).some((policy) => this.runner.hasTargets(db, policy));
   }
 
   count(points: number, db: string, rp: string, nowMs: number): void {
@@ -51,7 +57,7 @@ export class UnreadPoints {
   warnings(): readonly Warning[] {
     const { runner } = this;
     const recent = [...this.counts.values()].filter(
-      ({ db, rp, lastMs }) => this.now() - lastMs < recentMs && !runner.hasTargets(db, rp),
+      ({ db, rp, lastMs }) => this.now() - lastMs < recentMs && !this.isRead(db, rp),
     );
     const arrived = recent.length === 0 ? [] : runner.ingress();
     const warnings = recent.flatMap(({ db, rp }) => {

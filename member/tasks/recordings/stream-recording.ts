@@ -1,6 +1,7 @@
 import { runsOf, timeNs } from '../../influx/block.ts';
 import type { Block, WriteBody } from '../../influx/block.ts';
 import { formatRow } from '../../influx/line-protocol/write.ts';
+import { distinctSources } from '../../pipeline/default-policy.ts';
 import type { Dbrp } from '../../pipeline/task-types.ts';
 import { WantedPoints } from '../../pipeline/wanted-points.ts';
 import { DataReader } from './recorded-data.ts';
@@ -22,7 +23,7 @@ export class StreamRecording {
   private readonly stopNs: bigint;
 
   constructor({ dbrps, measurements, stopNs }: StreamRecordingOptions) {
-    this.wanted = new WantedPoints(measurements, dbrps);
+    this.wanted = new WantedPoints(measurements, distinctSources(dbrps));
     this.stopNs = stopNs;
   }
 

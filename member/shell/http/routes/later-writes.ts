@@ -1,6 +1,7 @@
 /** `POST /api/v2/write` and `POST /api/v3/write_lp`, for the clients of InfluxDB 2 and 3 (http-api.md#writing-points). */
 import type { BadLine } from '../../../influx/line-protocol/bad-lines.ts';
 import type { ReadPrecision } from '../../../influx/line-protocol/scan-time.ts';
+import { defaultPolicy } from '../../../pipeline/default-policy.ts';
 import type { GoJson } from '../../json/go-json.ts';
 import { writePaths, writeTargetOf } from '../../network/write-target.ts';
 import { compact, noContent, type Exchange, type PlainReply } from '../exchange.ts';
@@ -62,7 +63,7 @@ export async function laterWrite(exchange: Exchange, protocol: 2 | 3, api: Write
       `the precision must be one of ${[...precisions.keys()].join(', ')}, not ${JSON.stringify(unit)}`,
     );
   // InfluxDB 2 and 3 show their own buckets and databases under the policy `autogen`.
-  const retentionPolicy = policy || api.defaultRetentionPolicy || 'autogen';
+  const retentionPolicy = policy || api.defaultRetentionPolicy || defaultPolicy;
   const taken = await takeWrite(exchange, { database, retentionPolicy, precision }, api);
   if (!taken.ok) return errorOf(protocol, taken.error.status, taken.error.message);
   const { error, bad } = taken.value;
