@@ -1,7 +1,11 @@
 /** Returns the known word that is most similar to a misspelt one, by edit distance. Null if none is similar enough. */
-export function nearest(word: string, known: readonly string[]): string | null {
+export function nearest(
+  word: string,
+  known: readonly string[],
+  mostEdits = Math.max(2, Math.floor(word.length / 3)),
+): string | null {
   let best: string | null = null;
-  let bestDistance = Math.max(2, Math.floor(word.length / 3)) + 1;
+  let bestDistance = mostEdits + 1;
   for (const candidate of known) {
     const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
     if (distance < bestDistance) {

@@ -114,6 +114,7 @@ describe('the configuration that a member uses', () => {
       hasHostname: true,
       hasInfluxdb: true,
       warnings: [],
+      mistyped: [],
     });
   });
 });

@@ -14,15 +14,19 @@ export type Environment = Readonly<Record<string, string | undefined>>;
  */
 export type RawConfig = Record<string, unknown>;
 
+interface AppliedEnvironment {
+  readonly config: RawConfig;
+  /** The names of the variables that have set no option. */
+  readonly unused: readonly string[];
+  readonly warnings: readonly string[];
+}
+
 /**
  * Applies `KAPACITOR_<SECTION>_<KEY>` variables to the raw configuration. A repeated section
  * needs the index of an existing element (`KAPACITOR_INFLUXDB_0_URLS`), as in Kapacitor 1.5.4. Returns an error
  * for the first invalid value, and a warning for each variable that has no effect.
  */
-export function withEnvironment(
-  file: RawConfig,
-  environment: Environment,
-): Result<{ readonly config: RawConfig; readonly warnings: readonly string[] }, string> {
+export function withEnvironment(file: RawConfig, environment: Environment): Result<AppliedEnvironment, string> {
   // An empty variable counts as unset.
   const given = Object.keys(environment).filter((name) => name.startsWith('KAPACITOR_') && Boolean(environment[name]));
   const known = new Set<string>();
@@ -66,7 +70,7 @@ export function withEnvironment(
   }
   if (problem !== undefined) return err(problem);
   const unused = given.filter((name) => !known.has(name) && !forOthers.test(`${name}=${environment[name]}`));
-  return ok({ config: raw, warnings: unused.map((name) => unusedWarning(name, [...known])) });
+  return ok({ config: raw, unused, warnings: unused.map((name) => unusedWarning(name, [...known])) });
 }
 
 /**

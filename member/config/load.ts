@@ -16,6 +16,7 @@ import { isEmpty, zeroValues, type Field, type Fields } from '../base/config-fie
 import { nearest } from '../base/nearest.ts';
 import type { Section } from '../base/config-section.ts';
 import { isObject } from '../base/shape.ts';
+import { mistypedKeys, mistypedVariables } from './mistyped-keys.ts';
 import { isSectionName, sections, top, type MemberConfig } from './schema.ts';
 import { udfFunctionKeys } from './udf-functions.ts';
 import { checkValue, shown, typedValue, withKnownKeys } from './value.ts';
@@ -42,6 +43,8 @@ export interface LoadedConfig {
   /** False if the file has no `[[influxdb]]`, so that the built-in one applies. */
   readonly hasInfluxdb: boolean;
   readonly warnings: readonly string[];
+  /** A sentence for each unknown key or variable that is close to an option for logins, TLS or secrets. */
+  readonly mistyped: readonly string[];
 }
 
 export function loadConfig(sources: ConfigSources): Result<LoadedConfig, string> {
@@ -61,7 +64,9 @@ export function loadConfig(sources: ConfigSources): Result<LoadedConfig, string>
   const conflict = elementProblem(config.value) ?? listProblem(config.value) ?? fileProblem(config.value);
   const hasHostname = raw.value.config['hostname'] !== undefined;
   const hasInfluxdb = hasSettings && given['influxdb'] !== undefined;
-  return conflict === null ? ok({ config: config.value, hasHostname, hasInfluxdb, warnings }) : err(conflict);
+  if (conflict !== null) return err(conflict);
+  const mistyped = [...mistypedKeys(given), ...mistypedVariables(raw.value.unused)];
+  return ok({ config: config.value, hasHostname, hasInfluxdb, warnings, mistyped });
 }
 
 function withoutFile(dataDir: string): RawConfig {

@@ -46,7 +46,7 @@ export async function runDaemon(options: Invocation): Promise<void> {
 async function start(options: Invocation, channel: LabChannel): Promise<Result<void, string>> {
   const loaded = readConfig(options);
   if (!loaded.ok) return loaded;
-  const { config, hasHostname, hasInfluxdb, warnings } = loaded.value;
+  const { config, hasHostname, hasInfluxdb, warnings, mistyped } = loaded.value;
   const restrictions = readRestrictions(options.flags);
   if (!restrictions.ok) return restrictions;
   const sink = openLineSink(config.logging.file);
@@ -68,6 +68,7 @@ async function start(options: Invocation, channel: LabChannel): Promise<Result<v
     isLabMember: channel.isOpen,
     hasHostname,
     hasInfluxdb,
+    mistyped,
     links: channel.linksAtStart,
     faults: channel.faultsAtStart,
     commandLine: process.argv,

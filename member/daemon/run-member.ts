@@ -9,6 +9,7 @@ import { errorText } from '../base/error-text.ts';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import { healthyMember, type MemberFaults } from '../api/member-faults.ts';
 import type { MemberLinks } from '../api/private-channel.ts';
+import { protectedModeText } from '../api/protected-mode.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { version } from '../base/version.ts';
 import type { MemberConfig } from '../config/config.ts';
@@ -24,6 +25,7 @@ import { AuditLog } from '../shell/log/audit-log.ts';
 import type { Log } from '../shell/log/log.ts';
 import { tableBytesLimit } from '../shell/memory/heap.ts';
 import { openStore, type DurableStore } from '../shell/store/lmdb-store.ts';
+import { hasStore } from '../shell/store/store-file.ts';
 import {
   advertised,
   directIp,
@@ -47,6 +49,7 @@ export interface RunOptions {
   /** See `LoadedConfig`. */
   readonly hasHostname: boolean;
   readonly hasInfluxdb: boolean;
+  readonly mistyped: readonly string[];
   /** The faults that a lab has set on this member's links before it started. */
   readonly links?: MemberLinks | undefined;
   readonly faults?: MemberFaults | undefined;
@@ -148,6 +151,16 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
   });
 }
 
+/** A mistyped key for logins, TLS or secrets stops only a first start. A member that has a store must go on paging. */
+function checkSpelling({ config, mistyped, log }: RunOptions): Result<void, string> {
+  if (mistyped.length > 0 && !hasStore(config.storage.boltdb))
+    return err(`${mistyped.join(' ')} A new member doesn't start with a mistyped key for logins, TLS or secrets`);
+
+  const effect = config.http['allow-without-login'] ? ', and [http] allow-without-login has no effect' : '';
+  for (const mistake of mistyped) log.error(`a key for logins, TLS or secrets is ignored${effect}`, ['err', mistake]);
+  return ok(undefined);
+}
+
 /**
  * A placeholder router until the services have started. Requests that arrive before then wait for `ready`, so they
  * never reach it.
@@ -166,6 +179,8 @@ async function openAll(
   routing: Routing,
 ): Promise<Result<Opened, string>> {
   const { config, log } = options;
+  const spelling = checkSpelling(options);
+  if (!spelling.ok) return spelling;
   const serverOptions = apiOptions(options, addresses, routing);
   if (!serverOptions.ok) return serverOptions;
   const certificates = readOwnCertificates(config);
@@ -230,8 +245,9 @@ function apiOptions(
   addresses: MemberAddresses,
   { onAudited, ...routing }: Routing,
 ): Result<ApiServerOptions, string> {
-  const { config } = options;
+  const { config, mistyped } = options;
   const { http } = config;
+  const isOpenedOnPurpose = http['allow-without-login'] && mistyped.length === 0;
   const plain: ApiServerOptions = {
     ...routing,
     version: version.compatible,
@@ -246,6 +262,7 @@ function apiOptions(
     isAccessLogged: http['log-enabled'],
     isPprofEnabled: http['pprof-enabled'],
     ...(http['owner-secret'] === '' ? {} : { ownerGate: new OwnerGate(http['owner-secret']) }),
+    ...(http['auth-enabled'] || isOpenedOnPurpose ? {} : { refusalForOthers: protectedModeText(mistyped) }),
     origins: {
       allowedOrigins: http['allowed-origins'],
       hosts: [config.hostname, ...Object.values(addresses).map(({ advertise }) => advertise.host)],

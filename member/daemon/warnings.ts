@@ -115,19 +115,16 @@ function leftBehind(boltPath: string | undefined): readonly Warning[] {
   ];
 }
 
-/** `/health` needs no login, so a member that asks for one gives away only the number of its warnings there. */
-export function publicWarnings(warnings: readonly string[], { http }: Pick<MemberConfig, 'http'>): readonly string[] {
-  if (warnings.length === 0 || isOpen(http)) return warnings;
+/** A warning may quote a secret, so `/health` tells a stranger only how many there are. */
+export function publicWarnings(warnings: readonly string[]): readonly string[] {
+  if (warnings.length === 0) return warnings;
   const count = warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`;
   return [`this member has ${count}; see GET /kapacitor/v1/cluster`];
 }
 
 /** The same for `/ready`, whose reasons can name tasks. */
-export function publicNotReadyReasons(
-  notReadyReasons: readonly string[],
-  { http }: Pick<MemberConfig, 'http'>,
-): readonly string[] {
-  if (notReadyReasons.length === 0 || isOpen(http)) return notReadyReasons;
+export function publicNotReadyReasons(notReadyReasons: readonly string[]): readonly string[] {
+  if (notReadyReasons.length === 0) return notReadyReasons;
   return [
     notReadyReasons.includes(lacksUsers) ? lacksUsers : 'this member is still joining, catching up or warming up',
   ];
@@ -135,10 +132,6 @@ export function publicNotReadyReasons(
 
 /** Anybody may read this, because nobody can log in to ask. */
 export const lacksUsers = "this member lacks the cluster's users; see its log";
-
-function isOpen(http: MemberConfig['http']): boolean {
-  return !http['auth-enabled'] && http['owner-secret'] === '';
-}
 
 /** Reasons why this member can't be relied on right now. */
 export function healthProblems(parts: WarningParts): readonly string[] {

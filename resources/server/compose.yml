@@ -15,6 +15,9 @@ x-member: &member
 x-environment: &environment
   KAPACITOR_RPC_JOIN_ADDRESSES: kapacitor-1:9091,kapacitor-2:9091,kapacitor-3:9091
   KAPACITOR_RPC_JOIN_SECRET: ${JOIN_SECRET:?set JOIN_SECRET to a random text}
+  # To a container, the host is another computer. The ports below are published only on 127.0.0.1.
+  # Delete this line, and add users, before you publish them on another address.
+  KAPACITOR_HTTP_ALLOW_WITHOUT_LOGIN: 'true'
   KAPACITOR_INFLUXDB_0_URLS_0: ${INFLUXDB_URL:-http://influxdb:8086}
 
 x-scripts: &scripts ${LOAD_DIR:?set LOAD_DIR to a folder with tasks/ and handlers/}:/etc/kapacitor/load:ro

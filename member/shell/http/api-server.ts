@@ -1,7 +1,7 @@
 /**
  * The member's HTTP API on `node:http`. Every request goes through these steps (http-api.md#every-request): clean the
- * path, check Host and Origin (rule D26), handle CORS and OPTIONS, check credentials, find the route, read the body,
- * respond, write the record of changes and the access log.
+ * path, check the caller's computer (rule D27), check Host and Origin (rule D26), handle CORS and OPTIONS, check
+ * credentials, find the route, read the body, respond, write the record of changes and the access log.
  */
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -25,6 +25,7 @@ import { compactJson, prettyJson } from '../json/go-json.ts';
 import { refusal, type OriginSettings } from './origin-check.ts';
 import { listenFailure, type ListenAddress } from '../network/listen-address.ts';
 import { splitConnections, type LaneSplitter } from './lane-splitter.ts';
+import { isLocalCaller } from './local-caller.ts';
 import { ownerChallenge, ownerRefusal, type OwnerGate } from './owner-gate.ts';
 import type { OnCallPage } from './page/page.ts';
 import { parseQuery, withoutPassword } from '../network/query.ts';
@@ -63,6 +64,8 @@ export interface ApiServerOptions {
   readonly isInCluster?: () => boolean;
   /** Authorizes requests. If omitted, no credentials are required. */
   readonly admit?: Admission;
+  /** If set, the member is in protected mode: other computers get this error, except on the routes for everybody. */
+  readonly refusalForOthers?: string;
   readonly isPprofEnabled: boolean;
   /** Returns undefined while the member is starting. If this option is omitted, the fast path is disabled. */
   readonly fastWrite?: () => FastWrite | undefined;
@@ -317,7 +320,11 @@ async function serve(
   const found = findRoute(options.router(), method, path);
   if (found.route !== undefined && isRecorded(found.route)) record.setAction(`${method} ${found.path}`);
   const { host, origin, 'sec-fetch-site': site } = request.headers;
-  const refused = refusal(options.origins, { path, host, origin, site: typeof site === 'string' ? site : undefined });
+  const isOutsider = options.refusalForOthers !== undefined && (await isOutside(request, options.ownerGate));
+  const refused =
+    isOutsider && found.route?.isForEverybody !== true
+      ? options.refusalForOthers
+      : refusal(options.origins, { path, host, origin, site: typeof site === 'string' ? site : undefined });
   if (refused !== undefined) {
     request.resume();
     return send(response, [...headers, 'X-Kapacitor-Version', options.version], failure(403, refused));
@@ -330,7 +337,13 @@ async function serve(
   }
   // 1.5.4 handles a fallback from `/v1preview` as a second request, and so sends the version header twice.
   if (found.path !== path) headers.push('X-Kapacitor-Version', options.version);
-  await answer(request, response, { ...call, ...found }, serving);
+  await answer(request, response, { ...call, ...found, isOutsider }, serving);
+}
+
+/** The owner's secret counts as a login, and the gate has its own answer for all who are not the owner. */
+async function isOutside(request: IncomingMessage, gate: OwnerGate | undefined): Promise<boolean> {
+  if (isLocalCaller(request)) return false;
+  return gate === undefined || (!gate.hasSecret(request) && (await gate.isOwner(request)));
 }
 
 interface Found {
@@ -385,7 +398,7 @@ function headerOf({ headers }: IncomingMessage, name: string): string | undefine
 async function answer(
   request: IncomingMessage,
   response: ServerResponse,
-  call: Call & Found,
+  call: Call & Found & { readonly isOutsider: boolean },
   serving: Serving,
 ): Promise<void> {
   const { method, path, route, uri, query, headers, record } = call;
@@ -412,7 +425,7 @@ async function answer(
     user = admitted.value;
     record.setUser(user.name);
   }
-  const hidesSecrets = user !== undefined && !maySeeSecrets(user);
+  const hidesSecrets = call.isOutsider || (user !== undefined && !maySeeSecrets(user));
   const showsDigests = user !== undefined && seesDigests(user);
   if (route === undefined) {
     request.resume();

@@ -18,8 +18,7 @@ export interface Route {
   /** True if the route never needs credentials. */
   readonly needsNoLogin?: boolean;
   /**
-   * True if other users on this computer may call this route. All other routes are restricted to the user who runs the
-   * member.
+   * True if the route stays open where the API is restricted: to the user who runs the member, or to its own computer.
    */
   readonly isForEverybody?: boolean;
   /** True if the record of changes gets a line although the method is GET. */

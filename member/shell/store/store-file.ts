@@ -24,6 +24,15 @@ export interface StoreFile {
 export function locateStoreFile(configured: string): StoreFile {
   const path = resolve(configured);
   makePrivateFolder(dirname(path));
+  return storeFileAt(path);
+}
+
+/** Whether a member has started with this store before. Throws on file system errors. */
+export function hasStore(configured: string): boolean {
+  return existsSync(storeFileAt(resolve(configured)).path);
+}
+
+function storeFileAt(path: string): StoreFile {
   return isBolt(path) ? { path: `${path}.lmdb`, boltPath: path } : { path, boltPath: undefined };
 }
 

@@ -1,6 +1,6 @@
 /**
  * Decides who may use the API, based on the configuration (rule D27). When `[http] auth-enabled` is off, no credentials
- * are required.
+ * are required, and the API server keeps other computers out.
  */
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../base/result.ts';

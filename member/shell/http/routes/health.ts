@@ -10,9 +10,9 @@ export interface HealthApi {
   /** Reasons why this member should not currently receive requests. */
   problems(): readonly string[];
   /** Problems that don't make the member unhealthy, such as a receiver that is down. */
-  warnings(): readonly string[];
+  warnings(hidesSecrets: boolean): readonly string[];
   /** What this member still lacks after its start, before another one may be stopped. */
-  notReadyReasons(): readonly string[];
+  notReadyReasons(hidesSecrets: boolean): readonly string[];
   statistics(): readonly Statistic[];
 }
 
@@ -23,9 +23,9 @@ export function healthRoutes(api: HealthApi): readonly Route[] {
       pattern: '/health',
       isForEverybody: true,
       needsNoLogin: true,
-      handle: () => {
+      handle: ({ hidesSecrets = false }) => {
         const reasons = api.problems();
-        const warnings = api.warnings().filter((warning) => !reasons.includes(warning));
+        const warnings = api.warnings(hidesSecrets).filter((warning) => !reasons.includes(warning));
         const body = { release: version.product, reasons, ...(warnings.length === 0 ? {} : { warnings }) };
         return reasons.length === 0 ? json({ status: 'pass', ...body }) : json({ status: 'fail', ...body }, 503);
       },
@@ -35,8 +35,8 @@ export function healthRoutes(api: HealthApi): readonly Route[] {
       pattern: '/ready',
       isForEverybody: true,
       needsNoLogin: true,
-      handle: () => {
-        const reasons = [...api.problems(), ...api.notReadyReasons()];
+      handle: ({ hidesSecrets = false }) => {
+        const reasons = [...api.problems(), ...api.notReadyReasons(hidesSecrets)];
         return reasons.length === 0 ? json({ status: 'pass', reasons }) : json({ status: 'fail', reasons }, 503);
       },
     },
