@@ -169,14 +169,14 @@ async function printClusterStatus(
   output.block(accountText(account, clusterWord(cluster)));
   if (firing !== null) output.block(originalsText(state.members, firing));
 
-  return members.some(({ responds }) => responds) ? account.verdict : null;
+  return state.members.some(({ process }) => process === 'running') ? account.verdict : null;
 }
 
-function memberFacts({ name, api, process, reason, report, survey }: LabMember, { members }: HostState) {
+function memberFacts({ name, api, process, isProtected, reason, report, survey }: LabMember, { members }: HostState) {
   return {
     name,
     api,
-    responds: process === 'running',
+    responds: process === 'running' || isProtected === true,
     reason,
     release: members.flatMap(({ releases }) => releases?.[name] ?? [])[0] ?? survey?.server?.version ?? null,
     started: isoTime(report?.startedAt ?? survey?.server?.startedAt),

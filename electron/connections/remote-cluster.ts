@@ -565,14 +565,15 @@ export class RemoteCluster {
     if (this.tunnel?.failure === null) void this.probeNow();
   }
 
-  private showProcess({ name }: RemoteMember, process: LabMember['process'], reason: string | null): void {
+  private showProcess({ name, report }: RemoteMember, process: LabMember['process'], reason: string | null): void {
     updateMember(this.options, name, (shown) => {
       const isSameProcess = shown.process === process;
       if (isSameProcess && shown.reason === reason && process !== 'running') return shown;
 
       const processSince = isSameProcess ? shown.processSince : Date.now();
       const seenAt = process === 'running' ? Date.now() : shown.seenAt;
-      return { ...shown, process, reason, processSince, seenAt };
+      const { isProtected: _before, ...rest } = shown;
+      return { ...rest, process, reason, processSince, seenAt, ...(report?.isProtected && { isProtected: true }) };
     });
   }
 

@@ -106,6 +106,8 @@ export const probeReport = z.object({
   version: z.string().nullable(),
   /** True if the login needs a password or token, and the probe had none. */
   lacksSecret: z.literal(true).exactOptional(),
+  /** True if the member runs, but has no logins and so serves only its own computer. */
+  isProtected: z.literal(true).exactOptional(),
 });
 
 /** One definition in a cluster. A handler is identified by its topic as well as its ID. */

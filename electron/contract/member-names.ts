@@ -24,6 +24,20 @@ export function isDown({ members }: HostState, name: string): boolean {
   return views.length > 0 && views.every(({ status }) => status === 'dead' || status === 'left');
 }
 
+export const protectedRemedy =
+  'Add users and set [http] auth-enabled = true, or set [http] allow-without-login = true if you trust everybody who can reach it.';
+
+/** Why the app can't use a member, after its name. */
+export function awayWords(member: Pick<LabMember, 'isProtected'> | undefined): string {
+  return member?.isProtected === true ? 'serves only its own computer' : 'is not responding';
+}
+
+/** Says of the first member that the app can't use why that is. Null if it can use all. */
+export function awayText({ members }: HostState): string | null {
+  const away = members.find(({ process }) => process !== 'running');
+  return away === undefined ? null : `${away.name} ${awayWords(away)}`;
+}
+
 /** The members that have been starting for so long that the user should be told. */
 export function slowToStart(members: readonly LabMember[], now: number): readonly LabMember[] {
   return members.filter(({ process, processSince }) => process === 'starting' && now - processSince >= 20_000);

@@ -48,6 +48,8 @@ export const labMember = z.object({
   processSince: z.number(),
   /** Why the process failed or crashed. Null if it did neither. */
   reason: z.string().nullable(),
+  /** True if it is `unreachable` only because it has no logins, and so serves only its own computer. */
+  isProtected: z.literal(true).exactOptional(),
   /** True if the last crash, freeze or stop was requested through the lab. */
   byFault: z.boolean(),
   api: z.string(),

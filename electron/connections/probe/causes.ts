@@ -1,5 +1,6 @@
 /** Explains why a step of a connection probe probably failed, and what to do about it. */
 import type { ProbeStepName } from '../../contract/connections.ts';
+import { protectedRemedy } from '../../contract/member-names.ts';
 import type { ProbeError } from './probe.ts';
 
 interface Place {
@@ -36,6 +37,7 @@ export function explainFailure(
     case 'tls':
       return tlsCause(code, text, host);
     case 'login':
+      if (code === 'protected') return `The member is running, but serves only its own computer. ${protectedRemedy}`;
       if (code === 'no-login') return 'The member asks for a login. Enter a user and a password, or a token.';
       return code === '403'
         ? 'The login is correct, but this user is not allowed to read tasks.'

@@ -6,6 +6,7 @@
 import type { Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { basePath, pingPath } from '../../../member/api/paths.ts';
+import { isProtectedModeText } from '../../../member/api/protected-mode.ts';
 import { listTasks } from '../../../member/api/routes/tasks.ts';
 import { errorText } from '../../../member/base/error-text.ts';
 import type {
@@ -87,7 +88,9 @@ export async function probe(options: ProbeOptions): Promise<ProbeReport> {
     failure === null || failed === undefined
       ? null
       : explainFailure(failed.id, failure, { host, port: portNumber, protocol });
-  return { url, at: Date.now(), steps, cause, version, ...(lacksSecret(options) && { lacksSecret: true }) };
+  const report: ProbeReport = { url, at: Date.now(), steps, cause, version };
+  if (failure?.code === 'protected') return { ...report, isProtected: true };
+  return lacksSecret(options) ? { ...report, lacksSecret: true } : report;
 }
 
 function lacksSecret({ settings: { login }, secrets }: ProbeOptions): boolean {
@@ -197,6 +200,8 @@ class ProbeSteps {
 
     const { login, user } = options.settings;
     const refusalOf = (answer: { readonly status: number; readonly body: string }): ProbeFailure => {
+      if (isProtectedModeText(answer.body)) return new ProbeFailure('protected', answer.body);
+
       const lacksLogin = (login === 'none' || lacksSecret(options)) && answer.status === 401;
       return new ProbeFailure(lacksLogin ? 'no-login' : String(answer.status), answer.body);
     };

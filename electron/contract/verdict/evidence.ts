@@ -8,6 +8,8 @@ import type { ReportedWarning, ShownReport } from './report.ts';
 export interface Witness {
   readonly name: string;
   readonly answers: boolean;
+  /** True if it doesn't answer only because it serves no other computer. It is known to run. */
+  readonly isProtected?: boolean | undefined;
   /** When it last answered. */
   readonly seenAt: number | null;
   readonly clusterId: string | null;
@@ -35,10 +37,10 @@ export function evidenceOf({ members, topics }: Pick<HostState, 'members' | 'top
 }
 
 function toWitness(member: LabMember, members: HostState['members']): Witness {
-  const { name, process, processSince, seenAt, clusterId, report, survey, namesByAddress } = member;
+  const { name, process, processSince, seenAt, clusterId, report, survey, namesByAddress, isProtected } = member;
   const isReportCurrent = report !== null && (seenAt ?? Infinity) >= processSince;
   const answers = process === 'running' && isReportCurrent;
-  if (!answers) return { name, answers, seenAt, clusterId, survey, views: [], report: null };
+  if (!answers) return { name, answers, isProtected, seenAt, clusterId, survey, views: [], report: null };
 
   const views = member.views.map((view) => ({ ...view, member: nameOf(members, view.member) }));
   return { name, answers, seenAt, clusterId, survey, namesByAddress, views, report: report ?? null };

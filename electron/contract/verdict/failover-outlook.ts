@@ -1,4 +1,5 @@
 /** Says what would happen if one member failed, from what the members report. Has no side effects. */
+import { awayWords, protectedRemedy } from '../member-names.ts';
 import type { MemberDuties } from '../../../member/api/duties.ts';
 import { lengthText } from '../../../member/base/duration.ts';
 import { grouped } from '../../../member/base/grouped.ts';
@@ -59,6 +60,7 @@ const doubtfulCodes: ReadonlySet<string> = new Set([
   'split',
   'member-suspected',
   'member-unreachable',
+  'member-protected',
   'rpc-unreachable',
   'address-misleads',
   'tasks-differ',
@@ -107,8 +109,15 @@ export function outlookOf(member: string, cluster: Cluster, allDuties: AllDuties
     const reason =
       server?.process === 'running'
         ? `The duties of ${inList(unread)} could not be read. That takes members of 0.6.0 or later, and a login with KapacitorRead.`
-        : `${member} is not responding, so it is unknown what only it has done.`;
+        : `${member} ${awayWords(server)}, so it is unknown what only it has done.`;
     return { member, answer: 'unknown', takeovers: [], losses: [], doubts: [reason], unchanged: [], tests: [] };
+  }
+
+  // Such a member runs, so it may well take over.
+  const closed = cluster.members.filter(({ isProtected }) => isProtected).map(({ name }) => name);
+  if (closed.length > 0) {
+    const doubts = [`Without logins, this computer may not read the duties of ${inList(closed)}. ${protectedRemedy}`];
+    return { member, answer: 'unknown', takeovers: [], losses: [], doubts, unchanged: [], tests: [] };
   }
 
   const peerDuties = new Map([...allDuties].filter(([name]) => peerNames.includes(name)));

@@ -1,5 +1,6 @@
 /** Whether the members run, and form one cluster. */
 import { grouped } from '../../../member/base/grouped.ts';
+import { protectedRemedy } from '../member-names.ts';
 import type { MemberView } from '../state.ts';
 import { latestAnswerAt, type Evidence, type Witness } from './evidence.ts';
 import { earliest, inList, problem, withVerb, type Problem } from './problem.ts';
@@ -34,7 +35,18 @@ export function memberProblems({ members, topics }: Evidence): readonly Problem[
     ...orphanProblems(possibleOrphans, 'unknown'),
     ...separateClusterProblems(answering),
     ...problems,
+    ...protectedProblems(members),
   ];
+}
+
+/** A member without logins answers other computers only with a refusal. Nothing is known of its alerts. */
+export function protectedProblems(witnesses: readonly Pick<Witness, 'name' | 'isProtected'>[]): readonly Problem[] {
+  const members = witnesses.filter(({ isProtected }) => isProtected).map(({ name }) => name);
+  if (members.length === 0) return [];
+
+  const text = `${withVerb(members, 'is running, but serves only its own computer', 'are running, but serve only their own computers')}.`;
+  const effect = 'Without logins, a member lets other computers only write points and monitor it.';
+  return [problem('member-protected', 'unknown', text, { members, effect, remedy: protectedRemedy })];
 }
 
 function membersWith(problemCode: string, problems: readonly Problem[]): readonly string[] {
@@ -89,7 +101,7 @@ function judgeMember(name: string, witnesses: readonly Witness[]): Problem | nul
   }
 
   const member = witnesses.find((witness) => witness.name === name);
-  if (member?.answers) return judgeAnsweringMember(name, suspicions);
+  if (member?.answers || member?.isProtected) return judgeAnsweringMember(name, suspicions);
   return judgeSilentMember(name, member?.seenAt ?? null, suspicions, witnesses);
 }
 

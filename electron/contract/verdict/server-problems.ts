@@ -44,7 +44,9 @@ export function serverProblems(members: readonly Witness[]): readonly Problem[] 
   const answering = members.filter(({ answers }) => answers);
   if (!answering.every(isSurveyedOriginal)) return [];
 
-  const down = members.filter(({ answers, survey }) => !answers && survey?.isOriginal === true);
+  const down = members.filter(
+    ({ answers, isProtected, survey }) => !answers && !isProtected && survey?.isOriginal === true,
+  );
   const stopped = down.flatMap((server) => stoppedTaskProblems(server, answering));
   if (answering.length < 2) return stopped;
 

@@ -99,3 +99,16 @@ test.each([
   expect(problem.text).toBe('The tasks of kapacitor-1 can’t be read.');
   expect(problem.remedy.includes('login')).toBe(isBlamed);
 });
+
+test('a member in protected mode is never called down, and its problem has the remedy', () => {
+  const closed = { process: 'unreachable', isProtected: true, seenAt: null };
+  const unknown = 'unknown: It is unknown whether alerts get through.';
+  expect(judged([closed])).toBe(`${unknown} kapacitor-1 is running, but serves only its own computer.`);
+  expect(judged(all(closed))).toContain('kapacitor-3 are running, but serve only their own computers.');
+
+  const members = agreeingMembers(3).map((member, index) => (index === 0 ? member : { ...member, ...closed }));
+  const { problems } = verdictOf({ members, topics: [aTopic()] });
+  expect(problems).toMatchObject([
+    { code: 'member-protected', remedy: expect.stringContaining('allow-without-login') },
+  ]);
+});

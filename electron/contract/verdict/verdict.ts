@@ -6,7 +6,7 @@ import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 import type { HostState } from '../state.ts';
 import { evidenceOf, type Evidence, type Witness } from './evidence.ts';
 import { foldProblems, type RootProblem } from './folding.ts';
-import { memberProblems } from './member-problems.ts';
+import { memberProblems, protectedProblems } from './member-problems.ts';
 import { problem, tasksOf, weights, type Problem } from './problem.ts';
 import { reportedProblems } from './reported-problems.ts';
 import { withProof } from './proof.ts';
@@ -48,7 +48,10 @@ const isPartial = (code: string): boolean =>
 /** Weighs all of a cluster's problems. The worst one decides the verdict. */
 export function judge(evidence: Evidence): Verdict {
   const answering = evidence.members.filter(({ answers }) => answers);
-  if (answering.length === 0) return unknownVerdict('No member is responding.', serverProblems(evidence.members));
+  if (answering.length === 0) {
+    const [refusal = problem('no-answer', 'unknown', 'No member is responding.')] = protectedProblems(evidence.members);
+    return verdictWithoutAnswers([refusal, ...serverProblems(evidence.members)]);
+  }
 
   const problems = listProblems(evidence, answering);
   const roots = inOrder(foldProblems(problems, evidence.topics), evidence);
@@ -127,8 +130,11 @@ function rankOf({ code }: Problem): number {
 }
 
 /** The verdict for a cluster that can't be judged. `why` is a sentence. */
-export function unknownVerdict(why: string, more: readonly Problem[] = []): Verdict {
-  const problems = [problem('no-answer', 'unknown', why), ...more];
+export function unknownVerdict(why: string): Verdict {
+  return verdictWithoutAnswers([problem('no-answer', 'unknown', why)]);
+}
+
+function verdictWithoutAnswers(problems: readonly Problem[]): Verdict {
   const roots = foldProblems(problems, []);
   return { state: 'unknown', words: verdictWords.unknown, cause: roots[0] ?? null, roots, problems, quiet: 0 };
 }

@@ -3,6 +3,7 @@
  * running. A read-only connection rejects every call that would change the cluster, regardless of the caller.
  */
 import { dirname } from 'node:path';
+import { awayWords } from '../../contract/member-names.ts';
 import type { BacktestJob, BacktestNotice } from '../../../member/api/backtest.ts';
 import { intendedPath } from '../../../member/api/paths.ts';
 import { intention } from '../../../member/api/task-health.ts';
@@ -425,7 +426,7 @@ export class ConnectionGateway implements WireServer {
     if (needsConfirmation(change)) this.confirm(confirmed);
     const endpoint = this.member(member);
     const api = this.reached().reached.find(({ name }) => name === member)?.api;
-    if (api === undefined) throw new HostFailure('unreachable', `${member} is not responding`);
+    if (api === undefined) throw new HostFailure('unreachable', `${member} ${awayWords(memberState(this, member))}`);
     const json = parseJson(body ?? 'null');
     const intended = path === intendedPath && json.ok ? intention.safeParse(json.value).data?.tasks : undefined;
     if (intended !== undefined && this.surveys?.accept(member, intended) === true) return { status: 204, body: '' };

@@ -2,6 +2,7 @@
  * Manages rollouts for one connection. Compares a lab with the connected cluster, runs one rollout at a time, and
  * reports its progress.
  */
+import { awayText } from '../../contract/member-names.ts';
 import type { LongWork } from '../../deploy/server/reached-member.ts';
 import type { StateStore } from '../../watch/state-store.ts';
 import type { RolloutState } from '../../contract/connections.ts';
@@ -116,9 +117,8 @@ export class Rollouts {
     const { lab, items, watchMs } = order;
     const { members, changes, record, alerts, routes } = await this.prepare(order);
     if (this.isClosed) throw new HostFailure('wrong-state', 'the connection was closed, so nothing was changed');
-    const away = this.options.store.state.members.filter(({ process }) => process !== 'running');
-    if (away.length > 0)
-      throw new HostFailure('wrong-state', `${away[0]?.name ?? ''} is not responding, so nothing was changed`);
+    const away = awayText(this.options.store.state);
+    if (away !== null) throw new HostFailure('wrong-state', `${away}, so nothing was changed`);
     const chosen = reviewedChanges(changes, items);
     if (!chosen.ok) throw new HostFailure('refused', chosen.error);
     this.current = new Rollout({

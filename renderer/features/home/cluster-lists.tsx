@@ -86,6 +86,9 @@ function Missing({ tab }: { readonly tab: ClusterTab }): ReactElement | null {
   );
   if (members === undefined || members.some(({ process }) => process === 'starting')) return null;
   const up = members.filter(answers).length;
+  const protectedCount = members.filter(({ isProtected }) => isProtected).length;
+  if (protectedCount > 0)
+    return <span className="text-suspect">{`${protectedCount} of ${members.length} protected`}</span>;
   if (up === 0) return <span className="text-dead">no response</span>;
   return up < members.length ? <span className="text-suspect">{`${up} of ${members.length} respond`}</span> : null;
 }

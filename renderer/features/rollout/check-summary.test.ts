@@ -24,7 +24,7 @@ test('has a tick only if every change passed', () => {
 });
 
 test('claims nothing about scripts if only handlers changed', () => {
-  expect(checkSummary([change('ops')], 'kapacitor-3')).toEqual([
+  expect(checkSummary([change('ops')], 'kapacitor-3 is not responding')).toEqual([
     { isGood: false, text: 'kapacitor-3 is not responding' },
   ]);
 });

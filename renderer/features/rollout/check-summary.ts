@@ -22,7 +22,7 @@ function problemOf(id: string, { of, result, isShown }: RolloutCheck): string {
   return result === 'error' ? `${id} does not compile` : `The script for ${id} could not be checked`;
 }
 
-/** `away` is the name of a member that is not responding, or null if all are responding. */
+/** `away` says which member can't be used, and why. Null if all are responding. */
 export function checkSummary(changes: readonly RolloutChange[], away: string | null): readonly CheckLine[] {
   const linesOf = (of: keyof typeof passed): readonly CheckLine[] => {
     const found = changes.flatMap(({ id, checks }) =>
@@ -38,9 +38,7 @@ export function checkSummary(changes: readonly RolloutChange[], away: string | n
     ...linesOf('original'),
     ...linesOf('database'),
     ...linesOf('data'),
-    away === null
-      ? { isGood: true, text: 'All members are responding' }
-      : { isGood: false, text: `${away} is not responding` },
+    away === null ? { isGood: true, text: 'All members are responding' } : { isGood: false, text: away },
     ...changes
       .filter(({ checks }) => checks.some(({ of, result }) => of === 'merge' && result === 'error'))
       .map(({ id, isAlsoChangedThere }) => ({

@@ -4,6 +4,7 @@
 import { Check, Download, TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';
+import { awayText } from '../../../electron/contract/member-names.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { download } from '../../shared/files/download.ts';
 import { EvidenceLine } from '../../shared/tasks/edit-evidence.tsx';
@@ -13,7 +14,7 @@ import { checkSummary } from './check-summary.ts';
 import { positionIn, VisibleRows } from '../../ui/visible-rows.tsx';
 
 export function Checks({ of: changes }: { readonly of: readonly RolloutChange[] }): ReactElement {
-  const away = useHost((host) => host.members.find(({ process }) => process !== 'running')?.name ?? null);
+  const away = useHost(awayText);
   const lines = checkSummary(changes, away);
   return (
     <section>

@@ -1,5 +1,6 @@
 /** Applies a lab's changes to the cluster that the lab was copied from, one member at a time. */
 import { GitCompare } from 'lucide-react';
+import { awayText } from '../../../electron/contract/member-names.ts';
 import { useMemo, useState, type ReactElement } from 'react';
 import { createStore, useStore } from 'zustand';
 import { copyIntoLab, openClusterMenu, useSession } from '../../shared/app/session.ts';
@@ -147,7 +148,7 @@ function Changes({ source, rollout, onSource }: ChangesProps): ReactElement {
 function Footer({ rollout: { changes, chosen, start } }: { readonly rollout: Rollout }): ReactElement {
   const whyNot = useWhyNoChange();
   const isReadOnly = !useCanChange();
-  const away = useHost((host) => host.members.find(({ process }) => process !== 'running')?.name ?? null);
+  const away = useHost(awayText);
   const { sharers } = useTaskSharing();
   const [showsDetails, setShowsDetails] = useState(false);
 
@@ -164,9 +165,7 @@ function Footer({ rollout: { changes, chosen, start } }: { readonly rollout: Rol
   return (
     <ActionBar actions={isReadOnly ? <Button onClick={openClusterMenu}>Allow changes…</Button> : button}>
       {whyNot !== null && `${whyNot} You can only compare.`}
-      {whyNot === null && away !== null && (
-        <span className="text-suspect">{away} is not responding, so nothing can be rolled out.</span>
-      )}
+      {whyNot === null && away !== null && <span className="text-suspect">{away}, so nothing can be rolled out.</span>}
       {whyNot === null && away === null && `${pace} If one runs into trouble, everything is rolled back.`}{' '}
       <LinkButton onClick={() => setShowsDetails(true)}>Details</LinkButton>
       <Dialog label="What will happen" isOpen={showsDetails} onClose={() => setShowsDetails(false)} width={480}>

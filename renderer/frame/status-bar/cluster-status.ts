@@ -25,6 +25,10 @@ export function clusterStatus(host: HostState | null, { isShort }: { readonly is
   // A side is a group of running members that reach each other.
   const { sides } = clusterSides(host);
 
+  const protectedCount = members.filter(({ isProtected }) => isProtected).length;
+  if (sides.length === 0 && protectedCount > 0)
+    return { text: `${protectedCount} of ${total} protected`, shape: 'unknown' };
+
   if (sides.length === 0) {
     return { text: `0 of ${total} ${host.connection === null ? 'running' : 'responding'}`, shape: 'dead' };
   }

@@ -131,6 +131,7 @@ function State(props: MapLabelProps): ReactElement | null {
     return <TookOver event={owner.tookOver} isShort={isShort} type={type} />;
   if (props.belief !== undefined && props.belief !== null)
     return <span className={classes(type.state, 'text-suspect')}>{props.belief}</span>;
+  if (facts.isProtected) return <span className="text-xs text-ink-3">{statusWord(facts)}</span>;
   if (staleMs !== null && isOutOfReach(facts))
     return <span className="text-xs text-ink-3">{isShort ? 'no response' : `no response for ${age(staleMs)}`}</span>;
   // If the other members consider this one suspect or dead, show that status instead of "as of … ago". The status comes

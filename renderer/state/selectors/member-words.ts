@@ -8,7 +8,13 @@ import { shortEvent } from './topics.ts';
 import { age, capital, countdown, inWords, listed, numberOf, rankWord } from './words.ts';
 
 /** The status in one or two words: `alive`, `suspect`, `not running`, `joining`. */
-export function statusWord({ status, process }: Pick<MemberFacts, 'status' | 'process'>): string {
+export function statusWord({
+  status,
+  process,
+  isProtected,
+}: Pick<MemberFacts, 'status' | 'process' | 'isProtected'>): string {
+  if (isProtected) return 'protected';
+
   switch (shownStatus({ status, process })) {
     case 'unknown':
       // A member on another computer may still be running even if it does not respond.

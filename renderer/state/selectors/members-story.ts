@@ -68,7 +68,9 @@ function suspecters({ believedBy }: MemberFacts): string {
 
 function unnoticed({ host, members }: Scene): MembersStory | null {
   const { disputed } = beliefMatrix(host);
-  const silent = new Set(host.members.filter((member) => !answers(member)).map(({ name }) => name));
+  const silent = new Set(
+    host.members.filter((member) => !answers(member) && !member.isProtected).map(({ name }) => name),
+  );
   const missed = members.filter(
     ({ name, status }) => silent.has(name) && status === 'alive' && !disputed.includes(name),
   );

@@ -40,6 +40,8 @@ export interface MemberFacts {
   readonly id: string | null;
   readonly status: MapStatus;
   readonly process: ProcessState;
+  /** True if it runs, but serves only its own computer. */
+  readonly isProtected?: boolean | undefined;
   readonly badge: Badge | null;
   readonly byFault: boolean;
   readonly faults: MemberFaults;
@@ -96,6 +98,7 @@ export function memberFacts(host: HostState, member: LabMember): MemberFacts {
     id: member.id,
     status,
     process: member.process,
+    isProtected: member.isProtected,
     badge: badgeOf(member.process),
     byFault: member.byFault,
     faults,

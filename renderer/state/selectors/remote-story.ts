@@ -1,6 +1,7 @@
 /** The one-line status of a remote cluster. It says which members are responding and what is known about the rest. */
 import { failedStep } from '../../../electron/contract/connections.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
+import { protectedProblems } from '../../../electron/contract/verdict/member-problems.ts';
 import { answers } from './sides.ts';
 import { age, clock, counted, listed } from './words.ts';
 import type { World } from '../world.ts';
@@ -28,6 +29,8 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
         : `${allOf(members.length)} of ${name} are responding.`;
     return { text: all, isWrong: false };
   }
+  const [closed] = protectedProblems(away);
+  if (closed !== undefined) return { text: closed.text, isWrong: true };
   if (isLoginRefused(host)) return { text: refusalText(host), isWrong: true };
   if (up.length === 0) {
     const seen = Math.max(...members.map(({ seenAt }) => seenAt ?? 0));
@@ -47,7 +50,8 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
 
 /** True if no member can be used, and one has refused the login. */
 export function isLoginRefused({ connection, members }: HostState): boolean {
-  const isRefused = connection?.reach.some(({ report }) => failedStep(report) === 'login') === true;
+  const isRefused =
+    connection?.reach.some(({ report }) => failedStep(report) === 'login' && !report?.isProtected) === true;
   return isRefused && members.every(({ process }) => process !== 'running');
 }
 

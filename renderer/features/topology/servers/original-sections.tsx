@@ -49,7 +49,7 @@ export function OriginalInspector({ name }: { readonly name: string }): ReactEle
 
 function Server({ member }: { readonly member: LabMember }): ReactElement {
   // The survey is what the app has read from the server's API. It is undefined until the first reading.
-  const { name, process, reason, seenAt, survey } = member;
+  const { name, process, isProtected, reason, seenAt, survey } = member;
   const isDown = process === 'unreachable';
   const startedAt = survey?.server?.startedAt ?? null;
   const rate = pointsPerSecond(survey);
@@ -67,7 +67,9 @@ function Server({ member }: { readonly member: LabMember }): ReactElement {
         <MemberName name={name} />
       </p>
       {isDown ? (
-        <p className="text-dead">Not responding. {reason}</p>
+        <p className={isProtected ? 'text-suspect' : 'text-dead'}>
+          {isProtected ? reason : `Not responding. ${reason ?? ''}`}
+        </p>
       ) : (
         <p className="mb-1.5 text-ink-2">{figures.filter(Boolean).join(' · ')}</p>
       )}
