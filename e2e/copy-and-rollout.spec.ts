@@ -58,7 +58,10 @@ test('copies a cluster into a new lab, and rolls a change out to each of its mem
     for (const api of apis) expect(await scriptOf(api)).toBe(changed);
 
     // A new process undoes the rollout, and then the lab's changes can be rolled out again.
-    const undone = await lab(['rollout', 'eu-copy', 'prod-eu', '--undo', '--pause', '0s'], 'prod-eu\n');
+    const undo = ['rollout', 'eu-copy', 'prod-eu', '--undo', '--pause', '0s'];
+    expect(await lab(undo, 'prod-eu\n')).toMatchObject({ code: 1, stderr: expect.stringContaining('--risky apply') });
+    for (const api of apis) expect(await scriptOf(api)).toBe(changed);
+    const undone = await lab([...undo, '--risky', 'apply'], 'prod-eu\n');
     expect(undone.code, undone.stdout + undone.stderr).toBe(0);
     for (const api of apis) expect(await scriptOf(api)).toContain('crit = 10.0');
     expect(await lab(['rollout', 'eu-copy', 'prod-eu', '--pause', '0s'], 'prod-eu\n')).toMatchObject({ code: 0 });

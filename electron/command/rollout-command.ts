@@ -32,7 +32,7 @@ const syntax = defineSyntax({
     savedClusterHelp,
     'A shared task changes everywhere at once, and all members are watched together.',
     'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
-    'Without --risky, it asks about such changes in a terminal. With --json or in a pipe, it applies them.',
+    'Without --risky, it asks before it deletes, disables or recreates something. With --json or in a pipe, it changes nothing, and exits with 1.',
     'A project of version 2 is deployed as by apply. For an older one, --json or a pipe skips subfolders, and names them.',
     'A read-only connection refuses the changes. For a production cluster, you type its name first.',
   ],

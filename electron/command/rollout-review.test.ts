@@ -29,9 +29,23 @@ test.each([
   });
 });
 
+const refusal =
+  'nothing was changed, because nobody can be asked whether task gone will be deleted, and whether task off will be disabled. ' +
+  'Add --risky apply to do this, or --risky skip to roll out only the rest';
+
+test('changes without a risk need no flag in a pipe', async () => {
+  const harmless = [change('edited')];
+  expect(await chooseChanges(harmless, { risky: null, isDryRun: false, isJson: true }, null)).toEqual({
+    ok: true,
+    value: harmless,
+  });
+});
+
 test.each([
-  [{}, null, all],
-  [{ isJson: true }, 'skip', all],
+  [{}, null, refusal],
+  [{ isJson: true }, 'skip', refusal],
+  [{ risky: 'apply' }, null, all],
+  [{ isDryRun: true }, null, all],
   [{ isDryRun: true }, 'skip', all],
   [{ risky: 'apply' }, 'skip', all],
   [{ risky: 'skip' }, 'apply', ['edited']],

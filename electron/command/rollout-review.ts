@@ -17,8 +17,7 @@ export function printChange(change: RolloutChange, isDryRun: boolean, output: Ou
 /**
  * Returns the changes to roll out.
  *
- * A person is asked before anything is deleted, disabled or recreated. A program gets those changes unless it says
- * otherwise, because scripts written for earlier releases rely on that.
+ * Nothing is deleted, disabled or recreated unless somebody agrees: with `--risky`, or by answering in a terminal.
  */
 export async function chooseChanges(
   changes: readonly RolloutChange[],
@@ -27,9 +26,16 @@ export async function chooseChanges(
 ): Promise<Result<readonly RolloutChange[], string>> {
   const risks = changes.filter(({ risk }) => risk !== null);
   if (risky === 'skip') return ok(without(changes, risks));
-  if (risky === 'apply' || risks.length === 0 || isDryRun || isJson || askPerson === null) return ok(changes);
+  if (risky === 'apply' || risks.length === 0 || isDryRun) return ok(changes);
 
-  const list = risks.map((change) => `  ${changeName(change)} ${effectOf(change)}\n`).join('');
+  const effects = risks.map((change) => `${changeName(change)} ${effectOf(change)}`);
+  if (isJson || askPerson === null)
+    return err(
+      `nothing was changed, because nobody can be asked whether ${effects.join(', and whether ')}. ` +
+        'Add --risky apply to do this, or --risky skip to roll out only the rest',
+    );
+
+  const list = effects.map((effect) => `  ${effect}\n`).join('');
   const answer = await askPerson(`\n${list}Type apply to do this, or skip to roll out only the rest: `);
 
   if (answer.trim() === 'apply') return ok(changes);
