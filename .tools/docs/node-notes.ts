@@ -75,7 +75,7 @@ export const nodeNotes: Readonly<Record<string, NodeNotes>> = {
 | --- | --- | --- |
 | \`threshold\` | float | Fires when an interval has this many points or fewer. Use \`0.0\` for complete silence. |
 | \`interval\` | duration | How often points are counted. Silence is noticed one to two intervals after the last point. |
-| \`condition\` | lambda, optional | Must also be true for the alert to fire. You can give several. |
+| \`condition\` | lambda, optional | Must also be true for the alert to fire or repeat. You can give several. |
 
 It takes all the properties of [\`alert\`](#alert). The default ID and message come from [\`[deadman]\`](configuration.md#deadman). Conditions and templates see the tags that you grouped by and a single field, \`emitted\`, which holds the count.
 
@@ -86,6 +86,7 @@ It takes all the properties of [\`alert\`](#alert). The default ID and message c
 - It counts what the node before it passes on, by the clock and not by timestamps. Against false alerts, make the interval at least twice the longest gap between writes, or twice the \`.every()\` of a \`window\` or a \`query\` before it.
 - It is an alert itself, with the level CRITICAL, so no \`|alert()\` follows it. To check a threshold too, keep \`from()\` in a variable, and [branch](tickscript.md#variables) there.
 - To watch one field, filter with \`.where(lambda: isPresent("load1"))\`. To watch only in the daytime, add the condition \`lambda: hour("time") >= 8 AND hour("time") < 18\`.
+- Only data or *Clear* ends an open alert, at any hour. A condition that turns false doesn't.
 - Its message can't show the last value that has arrived. On recovery, \`{{ .Duration }}\` says how long the alert has lasted.`,
   },
   derivative: {

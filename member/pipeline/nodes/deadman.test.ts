@@ -34,3 +34,38 @@ test.each([
     ],
   });
 });
+
+/** The script's condition holds until `endMs`. Returns the levels that each span has sent. */
+function daytimeDeadman(endMs: number, more = '') {
+  const world = new FakeWorld();
+  const endNs = world.wallNs + BigInt(endMs) * 1_000_000n;
+  const script = new RunningScript(
+    `stream|from().groupBy('host')|deadman(0.0, 10s, lambda: isPresent("host"), lambda: unixNano("time") < ${endNs})${more}`,
+    world,
+  );
+  const levelsUntil = (ms: number) => {
+    script.passTo(ms);
+    const events = world.logs.splice(0).filter(({ message }) => message === 'alert triggered');
+    return events.map(({ fields }) => fields[0][1]);
+  };
+  return { script, levelsUntil };
+}
+
+test.each(['', '.warn(lambda: "emitted" == 0.0)'])(
+  'a condition that turns false neither ends nor repeats an open deadman%s, but data ends it',
+  (more) => {
+    const { script, levelsUntil } = daytimeDeadman(65_000, more);
+    script.write('m,host=a v=1 1');
+    expect(levelsUntil(70_000).at(-1)).toBe('CRITICAL');
+    expect(levelsUntil(3_600_000)).toEqual([]);
+
+    script.write('m,host=a v=1 2');
+    expect(levelsUntil(3_610_000)).toEqual(['OK']);
+  },
+);
+
+test('a host that falls silent while the condition is false raises nothing', () => {
+  const { script, levelsUntil } = daytimeDeadman(0);
+  script.write('m,host=a v=1 1');
+  expect(levelsUntil(600_000)).toEqual([]);
+});

@@ -1,13 +1,12 @@
 import { formatGoDuration } from '../../base/duration.ts';
 import { variadicMethod } from '../../tick/evaluate/describe.ts';
-import type { LambdaNode, Node } from '../../tick/syntax/node.ts';
+import type { LambdaNode } from '../../tick/syntax/node.ts';
 import type { NodeModule } from '../graph/chain-node.ts';
 import type { PipelineNode } from '../graph/node.ts';
 import { AlertNode } from './alert/alert.ts';
+import { deadmanCondition } from './alert/definition/deadman-condition.ts';
 import { DerivativeNode } from './derivative.ts';
 import { StatsNode } from './stats.ts';
-
-const nowhere = { offset: 0, line: 0, char: 0 };
 
 /** `deadman`: an alert that fires if a node emits too few points. It consists of `stats`, `derivative` and `alert`. */
 export function addDeadman(
@@ -24,26 +23,11 @@ export function addDeadman(
   rate.isNonNegative = true;
   rate.unitNs = intervalNs;
   const alert = rate.link(new AlertNode(graph, 'stream'));
-  alert.crit = { kind: 'lambda', position: nowhere, expression: condition(threshold, conditions) };
+  alert.crit = deadmanCondition(threshold, conditions);
   alert.watchedName = node.name;
   alert.messageId = graph.deadman.id.replace('NODE_NAME', () => node.name);
   alert.message = graph.deadman.message.replace('INTERVAL', () => formatGoDuration(intervalNs));
   return alert;
-}
-
-/** Builds the alert condition: `"emitted" <= threshold AND …` */
-function condition(threshold: number, more: readonly LambdaNode[]): Node {
-  let all = binary(
-    '<=',
-    { kind: 'reference', position: nowhere, name: 'emitted' },
-    { kind: 'float', position: nowhere, value: threshold },
-  );
-  for (const { expression } of more) if (expression !== undefined) all = binary('AND', all, expression);
-  return all;
-}
-
-function binary(operator: '<=' | 'AND', left: Node, right: Node): Node {
-  return { kind: 'binary', position: nowhere, operator, left, right, hasParens: false, isMultiLine: false };
 }
 
 export const deadmanModule: NodeModule = {

@@ -5,12 +5,15 @@ import { ancestorsOf } from '../../../graph/walk.ts';
 import { getsWrittenPoints } from '../../../graph/written-points.ts';
 import { WindowNode } from '../../window.ts';
 import type { AlertNode } from '../alert.ts';
+import { conditionalThreshold } from './deadman-condition.ts';
 
 export interface AlertTraits {
   /** The name of the `stats` node that all of this node's points come from. Undefined if there is no such node. */
   readonly statsNode: string | undefined;
   /** True if there is one. The node then alerts on missing data, which may be missing only on this member. */
   readonly isDeadman: boolean;
+  /** Set for a `deadman` with conditions: up to this many points, only a condition keeps it from firing. */
+  readonly conditionalThreshold: number | undefined;
   /** How far back the windows above the node reach. Null if there is none, and 0 if they count points. */
   readonly windowMs: Millis | null;
   /** With a reset expression, a level that is overruled may never be computed again. So a hole is no reason to ask. */
@@ -39,6 +42,7 @@ export function traitsOf(node: AlertNode, globals: readonly GlobalHandler[]): Al
   return {
     statsNode,
     isDeadman: statsNode !== undefined,
+    conditionalThreshold: node.watchedName === '' ? undefined : conditionalThreshold(node.crit),
     windowMs: periodsMs.length === 0 ? null : periodsMs.reduce((sum, periodMs) => sum + periodMs, 0),
     hasReset: (node.infoReset ?? node.warnReset ?? node.critReset) !== undefined,
     category: node.category,
