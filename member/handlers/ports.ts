@@ -116,6 +116,8 @@ export interface MailRequest {
   };
   /** Addresses that don't get the mail, spelled as in an answer's `recipients`. The `To` header still names them. */
   readonly without?: readonly string[];
+  /** The same for each attempt at one mail, and for no other mail of this process. */
+  readonly serial?: number;
 }
 
 export interface MqttRequest {

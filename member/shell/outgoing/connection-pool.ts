@@ -14,6 +14,14 @@ export interface PooledSender<Request> {
 /** The server has not answered in time. It may have received the message. */
 export class SendTimeout extends Error {}
 
+/** The time limit of one message. */
+export interface TimeLimit {
+  /** Aborted when the time is up. */
+  readonly signal: AbortSignal;
+  /** Replaces the limit with one that begins now. */
+  readonly restart: (limitMs: number) => void;
+}
+
 interface Pooled<Connection> {
   readonly connection: Promise<Connection>;
   users: number;
@@ -43,14 +51,14 @@ export class ConnectionPool<Settings, Connection> {
   async use<T>(
     settings: Settings,
     limits: { readonly limitMs: number; readonly idleMs: number },
-    work: (connection: Connection) => Promise<T>,
+    work: (connection: Connection, limit: TimeLimit) => Promise<T>,
   ): Promise<T> {
     const key = JSON.stringify(settings);
     const pooled = this.#pool.get(key) ?? this.#add(key, settings);
     clearTimeout(pooled.idle);
     pooled.users++;
     try {
-      return await withinLimit(pooled.connection.then(work), limits.limitMs);
+      return await withinLimit(async (limit) => work(await pooled.connection, limit), limits.limitMs);
     } catch (error) {
       this.#drop(key, pooled);
       throw error;
@@ -92,14 +100,26 @@ export class ConnectionPool<Settings, Connection> {
   }
 }
 
-async function withinLimit<T>(work: Promise<T>, limitMs: number): Promise<T> {
+async function withinLimit<T>(work: (limit: TimeLimit) => Promise<T>, firstLimitMs: number): Promise<T> {
+  const aborter = new AbortController();
+  const { signal } = aborter;
+  const expiry = new Promise<never>((_, reject) =>
+    signal.addEventListener('abort', () => reject(signal.reason as Error)),
+  );
+
   let timer: NodeJS.Timeout | undefined;
-  const expiry = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new SendTimeout(`timeout of ${limitMs} ms exceeded`)), limitMs);
-  });
+  let isOver = false;
+  const restart = (limitMs: number): void => {
+    clearTimeout(timer);
+    if (isOver) return;
+    timer = setTimeout(() => aborter.abort(new SendTimeout(`timeout of ${limitMs} ms exceeded`)), limitMs);
+  };
+
+  restart(firstLimitMs);
   try {
-    return await Promise.race([work, expiry]);
+    return await Promise.race([expiry, work({ signal, restart })]);
   } finally {
+    isOver = true;
     clearTimeout(timer);
   }
 }

@@ -46,7 +46,7 @@ export function createHandlerPorts(sender: HttpSender): OpenHandlerPorts {
       return appended.ok ? appended : err({ kind: 'unavailable', reason: appended.error });
     },
     exec: (request, limitMs) => runCommand({ ...request, limitMs: limitMs ?? programLimitMs }),
-    mail: (request, limitMs) => settled(mail.send(request, limitMs ?? attemptTimeoutMs)),
+    mail: (request, limitMs) => settled(mail.send(request, limitMs)),
     mqtt: (request, limitMs) => settled(mqtt.send(request, limitMs ?? attemptTimeoutMs)),
     kafka: (request, limitMs) => settled(kafka.send(request, limitMs ?? attemptTimeoutMs)),
     snmp: (request) => settled(sendTrap(request)),

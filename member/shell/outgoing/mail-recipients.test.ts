@@ -1,5 +1,5 @@
-/** A mail server that answers differently for each recipient (RFC 5321, section 4.2.1). */
-import { expect, onTestFinished, test } from 'vitest';
+/** A mail server that answers differently for each recipient, or late (RFC 5321, sections 4.2.1 and 4.5.3.2). */
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { utc } from '../../base/time-zone.ts';
 import { loadConfig } from '../../config/config.ts';
 import { HandlerRunner } from '../../handlers/handlers.ts';
@@ -9,7 +9,7 @@ import { createHandlerPorts } from './handler-ports.ts';
 import { createHttpSender } from './http-sender.ts';
 
 async function mailing(replies: Record<string, string[]>) {
-  const { port, got, subjects } = await mailServer(replies);
+  const { port, ...server } = await mailServer(replies);
   const ports = createHandlerPorts(createHttpSender());
   onTestFinished(() => ports.close());
   const file = `data_dir = "/d"\n[smtp]\nenabled = true\nhost = "127.0.0.1"\nport = ${port}\nfrom = "K <k@x>"`;
@@ -26,7 +26,7 @@ async function mailing(replies: Record<string, string[]>) {
   const eventAt = (timeNs: bigint) => ({ ...criticalEvent, timeNs, message: String(timeNs) });
   const send = (timeNs = 1n, ...later: bigint[]) =>
     runner.run(spec, { ...eventAt(timeNs), following: later.map(eventAt) }, 20_000);
-  return { got, subjects, send };
+  return { ...server, send, attempt: () => runner.run(spec, criticalEvent, null) };
 }
 
 test('retries only the deferred recipient', async () => {
@@ -73,4 +73,46 @@ test('repeats a mail that was sent ahead if a late one comes before it', async (
   await send(1n, 3n);
   await send(1n, 2n, 3n);
   expect(subjects.a).toEqual(['1', '3', '2', '3']);
+});
+
+/** Sockets stay real. Waiting for one must not move the clock, as `vi.waitFor` would. */
+async function withOwnClock(replies: Record<string, string[]>) {
+  const server = await mailing(replies);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const reach = async (isReached: () => boolean) => {
+    while (!isReached()) await new Promise(setImmediate);
+  };
+  return { ...server, reach };
+}
+
+test('waits for a server that confirms a mail after nine minutes', async () => {
+  const { attempt, got, reach, sayLate } = await withOwnClock({ '.': [''] });
+  const result = attempt();
+  await reach(() => got.length > 0);
+  await vi.advanceTimersByTimeAsync(9 * 60_000);
+  sayLate('250 queued');
+  expect(await result).toBeNull();
+});
+
+test('gives up on the confirmation after ten minutes, and only the retry has the same Message-ID', async () => {
+  const { attempt, got, messageIds, reach } = await withOwnClock({ '.': [''] });
+  const result = attempt();
+  await reach(() => got.length > 0);
+  await vi.advanceTimersByTimeAsync(10 * 60_000);
+  expect(await result).toMatchObject({ kind: 'timeout' });
+
+  expect([await attempt(), await attempt()]).toEqual([null, null]);
+  expect(messageIds).toEqual([expect.stringMatching(/^<[\w.-]+@x>$/), messageIds[0], expect.any(String)]);
+  expect(messageIds[2]).not.toBe(messageIds[0]);
+});
+
+test.each(['MAIL', 'DATA'])('gives up on an answer to %s after 30 s, and hangs up', async (command) => {
+  const replies = { [command]: [''] };
+  const { attempt, connections, reach } = await withOwnClock(replies);
+  const result = attempt();
+  await reach(() => replies[command].length === 0);
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(await result).toMatchObject({ kind: 'timeout' });
+  await reach(() => connections.open === 0);
 });

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createServer, type AddressInfo } from 'node:net';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { onTestFinished } from 'vitest';
 
@@ -19,14 +19,17 @@ function tokenGate(isValid: (login: string) => boolean): (line: string) => strin
 
 /**
  * A mail server for one test. `replies` has the next replies for each recipient's local part, and for the commands
- * `MAIL` and `DATA`. Later ones accept. With `isValid`, it demands an XOAUTH2 login.
+ * `MAIL` and `DATA`. Later ones accept. `.` is the end of a mail, and an empty reply is none at all. With `isValid`, it demands an XOAUTH2 login.
  */
 export async function mailServer(replies: Record<string, string[]>, isValid?: (login: string) => boolean) {
   /** The recipients of the accepted mails, and the subjects that each has got. */
   const got: string[] = [];
   const subjects: Record<string, string[]> = {};
+  const messageIds: string[] = [];
+  const sockets: Socket[] = [];
   const connections = { total: 0, open: 0 };
   const server = createServer((socket) => {
+    sockets.push(socket);
     connections.total++;
     connections.open++;
     socket.on('close', () => connections.open--);
@@ -50,11 +53,17 @@ export async function mailServer(replies: Record<string, string[]>, isValid?: (l
     createInterface(socket)
       .on('error', () => socket.destroy())
       .on('line', (line) => {
+        if (isInMail && line.startsWith('Message-ID: ')) messageIds.push(line.slice('Message-ID: '.length));
         if (isInMail && line !== '.') subject = /^Subject: (.*)/.exec(line)?.[1] ?? subject;
-        else socket.write(`${gate?.(line) ?? reply(line)}\r\n`);
+        else say(socket, gate?.(line) ?? reply(line));
       });
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   onTestFinished(() => void server.close());
-  return { port: (server.address() as AddressInfo).port, got, subjects, connections };
+  const sayLate = (reply: string): void => say(sockets.at(-1), reply);
+  return { port: (server.address() as AddressInfo).port, got, subjects, messageIds, connections, sayLate };
+}
+
+function say(socket: Socket | undefined, reply: string): void {
+  if (reply !== '') socket?.write(`${reply}\r\n`);
 }
