@@ -10,6 +10,7 @@ import { standardAnswer } from '../base/standard-answer.ts';
 import { versionLine } from '../base/version.ts';
 import { tuneRuntime } from '../daemon/tune-runtime.ts';
 import { storeLoadFailure } from '../shell/store/load-failure.ts';
+import { followSystemZone } from '../shell/time/system-zone.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 import { Failure } from './client/failure.ts';
 import { flagsOf, parseFlags, type ParsedFlags } from './client/flags.ts';
@@ -44,6 +45,7 @@ async function main(args: readonly string[]): Promise<void> {
       const flags = parse('run', rest);
       const code = startInLab(flags.text.get('config'), process.env);
       if (code !== null) return void (process.exitCode = code);
+      followSystemZone();
       await loadStoreModule();
       const { runDaemon } = await import('../daemon/main.ts');
       // Set the V8 flags after the import. Once a flag has changed, V8 rejects all cached bytecode, even Node's own.

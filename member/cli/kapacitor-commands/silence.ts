@@ -6,6 +6,7 @@ import { option } from '../../base/command-help.ts';
 import { personText } from '../../base/history-words.ts';
 import { ownOf } from '../../base/own-members.ts';
 import { onOneLine } from '../../base/terminal-text.ts';
+import { followSystemZone } from '../../shell/time/system-zone.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments } from '../client/failure.ts';
 import { parseFlags, requiredFlag, type ParsedFlags } from '../client/flags.ts';
@@ -130,6 +131,7 @@ function weeklyOf({ text }: ParsedFlags): JsonObject | undefined {
   const [, days, from, to] = /^(\S+) +(\S+)-([^\s-]+)$/.exec(given.trim().toLowerCase()) ?? [];
   if (days === undefined)
     throw badArguments(`invalid -weekly ${JSON.stringify(given)}: it must be like 'sat,sun 01:00-03:00'`);
+  followSystemZone();
   const zone = text.get('zone') ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
   return { days: days.split(','), from, to, zone };
 }

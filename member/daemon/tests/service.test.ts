@@ -54,10 +54,13 @@ test("a second start says that the address is in use, also in the log, and keeps
   expect(readFileSync(pidFile, 'utf8')).toBe(`${member.process.pid}`);
 });
 
-test('times in the log are in the time zone that TZ names', async () => {
-  const member = await members.start(await members.folder(), [], { TZ: 'Asia/Kolkata' });
-  expect(member.log()).toMatch(/^ts=\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}\+05:30 lvl=info msg=starting/);
-});
+test.each(['Asia/Kolkata', ':/usr/share/zoneinfo/Asia/Kolkata', '<+0530>-5:30'])(
+  'times in the log follow TZ=%s',
+  async (TZ) => {
+    const member = await members.start(await members.folder(), [], { TZ });
+    expect(member.log()).toMatch(/^ts=\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}\+05:30 lvl=info msg=starting/);
+  },
+);
 
 test.each([
   [['-h'], 'Usage: kapacitord [command]'],

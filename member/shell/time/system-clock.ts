@@ -1,7 +1,7 @@
 /** The system's clocks, in the units that the member's cores use. */
 import type { Millis } from '../../base/deadline.ts';
 import { localZone } from '../../base/time-zone.ts';
-import { zoneNames } from './zone-names.ts';
+import { systemZone } from './system-zone.ts';
 
 let aheadMs = 0;
 
@@ -18,5 +18,5 @@ export const systemClock = {
   /** Nanoseconds since 1970, but with only millisecond precision. */
   wallNs: (): bigint => BigInt(Date.now() + aheadMs) * 1_000_000n,
   /** The machine's time zone, or the one set in the TZ variable. */
-  zone: localZone(zoneNames),
+  zone: localZone(() => systemZone(process.env['TZ'], Date.now())?.names ?? new Map()),
 } as const;
