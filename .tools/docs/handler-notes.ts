@@ -21,7 +21,7 @@ export const optionMeanings: Readonly<Record<string, string>> = {
   'group.topic': 'The topic that gets one alert for each group.',
   'group.message': 'A [template](messages.md#group-messages). By default, the count and the first IDs.',
   'mqtt.qos':
-    'The quality of service: 0, 1 or 2. A topic handler also takes `at-most-once`, `at-least-once` or `exactly-once`.',
+    'The quality of service: 0, 1 or 2. The default is 1. With 0, a lost message counts as sent. A topic handler also takes `at-most-once`, `at-least-once` or `exactly-once`.',
   'post.body': 'A [template for the request](messages.md#a-custom-body). By default, the event as JSON.',
   'publish.topics': 'The topics that get the event, as a list.',
   'tcp.address': 'The host and port.',
@@ -50,9 +50,9 @@ The program runs for recoveries too. Its output is logged only if it exits with 
   mqtt:
     "The payload is the alert's message, so write that as JSON if your subscribers expect it. The topic may be a template.\n\n" +
     "In a cluster, leave the service's `client-id` empty, because a broker allows one connection for each ID. " +
-    'Members that disconnect each other twice in a minute make their IDs unique. Messages with QoS 0 can be lost until then.',
+    'Members that disconnect each other twice in a minute make their IDs unique.',
   opsgenie2:
-    'A recovery only adds a note, unless you set `recovery_action: close`. The level sets the priority: P1 for CRITICAL, ' +
+    'A recovery closes the alert. The level sets the priority: P1 for CRITICAL, ' +
     'P3 for WARNING and P5 for INFO. Opsgenie ends on 5 April 2027, so ' +
     '[move to another pager](../guides/receivers.md#services-that-have-changed).',
   pagerduty2:

@@ -38,9 +38,33 @@ function inOutput(args: readonly string[], pattern: RegExp): IntendedDifference 
   return { where: { args: ['list', 'service-tests', ...args] }, field: 'expect.stdout', value, reason: listed };
 }
 
+const confirmed = 'Unless a QoS is set, the broker must confirm each message.';
+const closed = 'A recovery closes the alert in Opsgenie, or its next fault would page nobody.';
+
 const resolved = { payload: '@ANY@', images: null, links: null, client: 'kapacitor', client_url: '@STR@' };
 
 export const handlerDifferences: readonly IntendedDifference[] = [
+  {
+    recordings: 'handlers/mqtt/',
+    where: { transport: 'mqtt', topic: 'alerts' },
+    field: 'qos',
+    value: 1,
+    reason: confirmed,
+  },
+  {
+    where: { name: 'mqtt', 'options.qos': 'at-most-once' },
+    field: 'options.qos',
+    value: 'at-least-once',
+    reason: confirmed,
+  },
+  { where: { 'options.recovery_action': 'notes' }, field: 'options.recovery_action', value: 'close', reason: closed },
+  {
+    recordings: 'handlers/opsgenie2/',
+    where: { path: /\/notes\?/ },
+    field: 'path',
+    value: (path: string) => path.replace('/notes?', '/close?'),
+    reason: closed,
+  },
   { where: { as_user: false }, field: 'as_user', value: undefined, reason: 'Slack apps refuse this field.' },
   {
     recordings: 'handlers/alerta',

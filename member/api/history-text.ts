@@ -1,6 +1,6 @@
 /** The history in words, for the command and the window. */
 import { lengthText } from '../base/duration.ts';
-import { forwardingKinds, personText } from '../base/history-words.ts';
+import { forwardingKinds, personText, unconfirmedKinds } from '../base/history-words.ts';
 import type { HandlerResult, HistoryAct, HistoryChange } from './history.ts';
 
 /** Like `refused: status 400`. It names neither the handler, nor the time and the member. */
@@ -10,6 +10,7 @@ export function resultText({ kind, outcome, error, reason, 'held-by': heldBy, gr
   switch (outcome) {
     case 'accepted':
       if (group !== undefined) return groupText(group);
+      if (unconfirmedKinds.has(kind)) return 'sent, without a confirmation';
       return forwardingKinds.has(kind) ? 'passed on to another topic' : outcome;
     case 'held':
       return heldBy === undefined ? 'held back' : details(`held back by ${holderText(heldBy)}`, heldBy.reason);

@@ -29,6 +29,9 @@ export const historyActs = [
 /** That one of these has accepted an event doesn't mean that anybody was told. */
 export const forwardingKinds: ReadonlySet<string> = new Set(['publish', 'group', 'aggregate']);
 
+/** These protocols have no answer. `accepted` then only means that sending has given no error. */
+export const unconfirmedKinds: ReadonlySet<string> = new Set(['tcp', 'snmptrap']);
+
 export const historyPageSize = 100;
 
 /** An alert flaps if this many of its incidents begin within an hour. */

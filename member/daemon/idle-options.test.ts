@@ -45,10 +45,12 @@ test('names the ciphers and the version of TLS that are never used', () => {
   ]);
 });
 
-test('says that a recovery does not close an alert in OpsGenie', () => {
+test('says so if the file keeps a recovery from closing an alert in OpsGenie', () => {
   const enabled = '[opsgenie2]\nenabled = true\napi-key = "k"';
-  expect(warningsOf(enabled)).toEqual([expect.stringContaining('leaves a recovered alert open')]);
-  expect(warningsOf(`${enabled}\nrecovery_action = "close"`)).toEqual([]);
+  expect(warningsOf(enabled)).toEqual([]);
+  expect(warningsOf(`${enabled}\nrecovery_action = "notes"`)).toEqual([
+    expect.stringContaining('leaves a recovered alert open'),
+  ]);
 });
 
 test('names a client certificate without its key, and a key without its certificate', () => {

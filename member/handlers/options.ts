@@ -240,10 +240,10 @@ export const qualities: Readonly<Record<string, number>> = {
   'exactly-once': 2,
 };
 
-/** MQTT's quality of service, by name or number. */
+/** MQTT's quality of service, by name or number. Unless it is set, the broker must confirm each message. */
 export function qualityOfService(): Option<number> {
   return {
-    initial: 0,
+    initial: 1,
     shape: 'quality',
     read: (name, value, mistakes) => {
       if (typeof value === 'number') return Math.trunc(value);

@@ -31,6 +31,8 @@ export interface ScriptField {
   readonly type: ScriptType;
   /** The option that the property sets. If null, the property is accepted but has no effect. */
   readonly option: string | null;
+  /** True if 0 is a choice, because the option has another default. */
+  readonly keepsZero?: boolean;
 }
 
 export interface ScriptCall {

@@ -24,8 +24,8 @@ export const opsgenie2 = alertService({
     recipients: list('The default recipients for alerts.'),
     url: text('The address of OpsGenie.', 'https://api.opsgenie.com/v2/alerts', alwaysUrl),
     recovery_action: text(
-      'What happens when an alert recovers. Choose `close`: `notes` adds a note and leaves the alert open, and the member warns about it.',
-      'notes',
+      'What happens when an alert recovers. `close` closes it. `notes` only adds a note, so the next fault may page nobody.',
+      'close',
       always,
     ),
     details: bool("Sends the alert's details as the description, instead of its data.", false, hiddenUntilSet),

@@ -131,6 +131,26 @@ test('tcp: the complete text arrives, and the connection is closed', async () =>
   expect(await received).toBe('{"id":"x"}\n\n');
 });
 
+test('tcp: a receiver that resets the connection has not got the text, and one that keeps it open has', async () => {
+  const sendTo = async (onData) => {
+    const server = createTcpServer({ allowHalfOpen: true }, (socket) => {
+      cleanups.push(() => void socket.destroy());
+      socket.once('data', () => onData(socket));
+    });
+    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+    cleanups.push(() => void server.close());
+    return sendTcp({ address: `127.0.0.1:${(server.address() as AddressInfo).port}`, text: 'a\n', timeoutMs: 20_000 });
+  };
+
+  // The wait for a reset is short, so it must not depend on this machine's speed.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const reset = await sendTo((socket) => socket.resetAndDestroy());
+  vi.useRealTimers();
+
+  expect(reset).toMatchObject({ error: { kind: 'unavailable' } });
+  expect(await sendTo(() => undefined)).toEqual(ok(''));
+});
+
 test('tcp: a missing listener and a malformed address give errors', async () => {
   const outcome = async (address: string): Promise<string> => {
     const sent = await sendTcp({ address, text: 'x', timeoutMs: 2_000 });

@@ -5,6 +5,8 @@ import type { SendFailure } from '../../handlers/ports.ts';
 import { readAddress } from './address.ts';
 
 const keptAnswerBytes = 64 * 1024;
+/** A receiver that hangs up without reading resets the connection. One that keeps it open gets this much longer than a round trip. */
+const resetWaitMs = 20;
 
 export interface TcpMessage {
   readonly address: string;
@@ -14,7 +16,7 @@ export interface TcpMessage {
   readonly isAnswered?: boolean;
 }
 
-/** Writes the text and waits for the connection to close. Resolves with the response or an error. */
+/** Writes the text, and waits briefly for the receiver to close the connection. Resolves with the response or an error. */
 export function sendTcp({
   address,
   text,
@@ -25,9 +27,12 @@ export function sendTcp({
   if (!target.ok) return Promise.resolve(err({ kind: 'sender-refused', reason: target.error }));
   return new Promise((resolve) => {
     const socket = connect(target.value);
+    const startMs = performance.now();
     let answer = '';
+    let resetTimer: NodeJS.Timeout | undefined;
     const finish = (result: Result<string, SendFailure>): void => {
       clearTimeout(timer);
+      clearTimeout(resetTimer);
       socket.destroy();
       resolve(result);
     };
@@ -44,7 +49,14 @@ export function sendTcp({
       if (answer.length < keptAnswerBytes) answer += piece.slice(0, keptAnswerBytes - answer.length);
     });
     if (isAnswered) socket.on('end', () => finish(ok(answer)));
-    else socket.on('finish', () => finish(ok('')));
-    socket.on('close', () => fail('connection closed before the text was sent'));
+    else
+      socket.on('finish', () => {
+        // Connecting has taken a round trip, unless packets were lost.
+        const roundTripMs = Math.min(performance.now() - startMs, 1_000);
+        resetTimer = setTimeout(() => setImmediate(finish, ok('')), roundTripMs + resetWaitMs);
+      });
+    socket.on('close', () =>
+      socket.writableFinished ? finish(ok(answer)) : fail('connection closed before the text was sent'),
+    );
   });
 }

@@ -1,4 +1,5 @@
 /** The handler form. Its fields come from the handler kind's definition, and each edits one YAML key. */
+import { qualities as qualityLevels } from '../../../member/handlers/options.ts';
 import { Check } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
@@ -149,7 +150,8 @@ function OptionField({ field, value, className, refusal, onChange }: OptionField
     );
   }
   if (shape === 'quality') {
-    const known = qualities.find((quality) => quality.value === JSON.stringify(value ?? 0)) ?? qualities[0];
+    const level = typeof value === 'string' ? qualityLevels[value] : value;
+    const known = qualities.find((quality) => quality.value === JSON.stringify(level)) ?? qualities[1];
     return (
       <SelectField
         label={label}

@@ -8,7 +8,12 @@ import { tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import { remarksOn, resultText } from '../../../../member/api/history-text.ts';
 import type { HandlerResult, HistoryAct, HistoryChange, HistoryEntry } from '../../../../member/api/history.ts';
 import { grouped } from '../../../../member/base/grouped.ts';
-import { forwardingKinds, historyOutcomes, type HistoryOutcome } from '../../../../member/base/history-words.ts';
+import {
+  forwardingKinds,
+  historyOutcomes,
+  unconfirmedKinds,
+  type HistoryOutcome,
+} from '../../../../member/base/history-words.ts';
 import { capital, counted, dayAndTime, duration } from '../../../state/selectors/words.ts';
 
 const bad = 'font-[550] text-dead';
@@ -90,6 +95,8 @@ export function resultWords(result: HandlerResult, member: string, now: number):
   const why = `${capital(resultText({ ...result, error: undefined })).replace(/\.$/, '')}.`;
   switch (outcome) {
     case 'accepted':
+      if (unconfirmedKinds.has(kind))
+        return { text: `sent at ${at}`, note: `Sent by ${member}. This kind of receiver doesn’t confirm.` };
       return forwardingKinds.has(kind)
         ? { text: `passed on at ${at}`, note: result.group === undefined ? 'Look at the topic that it feeds.' : why }
         : { text: `delivered at ${at}`, note: `Sent by ${member}.` };

@@ -33,9 +33,9 @@ export class InlineHandler implements ScriptObject {
   }
 
   /** Sets options. As in Kapacitor 1.5.4, an empty value is treated as missing. */
-  set(options: Readonly<Record<string, JsonValue>>): void {
+  set(options: Readonly<Record<string, JsonValue>>, keepsZero = false): void {
     for (const [key, value] of Object.entries(options)) {
-      if (value === '' || value === 0 || value === false) delete this.options[key];
+      if (value === '' || (value === 0 && !keepsZero) || value === false) delete this.options[key];
       else this.options[key] = value;
     }
   }
@@ -63,11 +63,11 @@ function propertyOf(property: ScriptProperty): PropertyDefinition<InlineHandler>
       return undefined;
     });
   }
-  const { type, option } = property;
+  const { type, option, keepsZero } = property;
   return {
     kind: 'field',
     type,
-    set: (handler, value) => (option === null ? undefined : handler.set({ [option]: jsonOf(value) })),
+    set: (handler, value) => (option === null ? undefined : handler.set({ [option]: jsonOf(value) }, keepsZero)),
     get: (handler) => (option === null ? nilValue : scriptValue(type, handler.options[option])),
   };
 }
