@@ -69,6 +69,7 @@ const doubtfulCodes: ReadonlySet<string> = new Set([
   'subscription-shared',
   'subscription-dropping',
   'writes-refused',
+  'packets-dropped',
 ]);
 
 /**

@@ -22,7 +22,8 @@ const unbatched = 'Has no effect here. Points are passed on at once.';
 const forScrapers = 'Has no effect here. It is for scrapers.';
 const database = 'The database that the points belong to. Tasks choose their data by it.';
 const retentionPolicy = 'The retention policy that the points belong to.';
-const readBuffer = "The size of the system's receive buffer in bytes. 0 leaves it to the system.";
+const readBuffer =
+  "The size of the system's receive buffer in bytes. With 0, the member asks for 2 KB for each packet that may wait.";
 
 export const udp = {
   enabled: bool('Receives points in line protocol over UDP.'),

@@ -86,7 +86,8 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
         if (element['subscription-protocol'] !== 'udp') return;
         const { name } = wantedOf(element, options, ports);
         const own = existing.filter((subscription) => subscription.name === name);
-        const udp = { ...options.udp, logger, readBufferBytes: element['udp-read-buffer'] };
+        const buffers = { bufferPackets: element['udp-buffer'], readBufferBytes: element['udp-read-buffer'] };
+        const udp = { ...options.udp, ...buffers, logger };
         // Each database and retention policy pair needs its own port, because datagrams do not name their destination.
         for (const { db, rp } of databases) {
           const key = `${element.name}\u0000${placeKey(db, rp)}`;

@@ -9,10 +9,16 @@ import type { Logger } from '../log/log.ts';
 import { openTcpListener } from '../tcp/tcp-listener.ts';
 import { openUdpListener, takeLines, type PointListener, type UdpListenerOptions } from '../udp/udp-listener.ts';
 
-export type InputOptions = Omit<UdpListenerOptions, 'database' | 'retentionPolicy' | 'readBufferBytes' | 'translate'>;
+export type InputOptions = Omit<
+  UdpListenerOptions,
+  'database' | 'retentionPolicy' | 'bufferPackets' | 'readBufferBytes' | 'translate'
+>;
 
 type Placed = InputOptions & Pick<UdpListenerOptions, 'database' | 'retentionPolicy'>;
 type Opened = Promise<Result<PointListener, string>>;
+
+/** `[[graphite]]` has no option for this. It is the default of `[[udp]]`. */
+const graphitePackets = 1000;
 
 /** Opens all enabled inputs. If any of them fails, none is left open. */
 export async function openInputs(
@@ -38,7 +44,11 @@ export async function openInputs(
 async function openUdp(element: MemberConfig['udp'][number], options: Placed): Opened {
   const address = parseListenAddress(element['bind-address']);
   if (!address.ok) return address;
-  return openUdpListener(address.value, { ...options, readBufferBytes: element['read-buffer'] });
+  return openUdpListener(address.value, {
+    ...options,
+    bufferPackets: element.buffer,
+    readBufferBytes: element['read-buffer'],
+  });
 }
 
 async function openGraphite(element: MemberConfig['graphite'][number], options: Placed): Opened {
@@ -49,7 +59,8 @@ async function openGraphite(element: MemberConfig['graphite'][number], options: 
   if (!address.ok) return err(`[[graphite]] bind-address: ${address.error}`);
   const logger = options.logger.with(['service', 'graphite']);
   const translate = (lines: Buffer): Buffer => toLineProtocol(lines, reader.value, options.nowNs(), logger);
-  const listening = { ...options, logger, translate, readBufferBytes: element['udp-read-buffer'] };
+  const buffers = { bufferPackets: graphitePackets, readBufferBytes: element['udp-read-buffer'] };
+  const listening = { ...options, ...buffers, logger, translate };
   if (protocol === 'udp') return openUdpListener(address.value, listening);
   return openTcpListener(address.value, (lines) => takeLines(lines, listening));
 }

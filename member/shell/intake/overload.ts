@@ -20,7 +20,7 @@ const slowWaitMs = 2_000;
 /** The shares of the span above which a warning begins, and below which it ends. */
 const busyShares = { begin: 0.8, end: 0.7 };
 const slowShares = { begin: 0.5, end: 0.1 };
-/** The warning about refused writes ends this long after the last one. */
+/** The warning about refused writes or dropped packets ends this long after the last one. */
 const recentMs = 300_000;
 const moreCpu = 'give it more CPU, send fewer points, or split the hosts between members';
 
@@ -45,7 +45,8 @@ export class Overload {
   private isBusy = false;
   private isSlow = false;
   private refusedAtMs = Number.NEGATIVE_INFINITY;
-  private readonly totals = { answered: 0, waitMs: 0, busyMs: 0, refused: 0, refusedPoints: 0 };
+  private droppedAtMs = Number.NEGATIVE_INFINITY;
+  private readonly totals = { answered: 0, waitMs: 0, busyMs: 0, refused: 0, refusedPoints: 0, droppedPackets: 0 };
 
   constructor(bytesLimit: number) {
     this.bytesLimit = bytesLimit;
@@ -86,6 +87,11 @@ export class Overload {
     this.refusedAtMs = nowMs;
   }
 
+  noteDropped(packets: number, nowMs: number): void {
+    this.totals.droppedPackets += packets;
+    this.droppedAtMs = nowMs;
+  }
+
   /** Call this about once a second, with the main thread's times since the last call. */
   sample(busyMs: number, idleMs: number, nowMs: number): void {
     const { samples } = this;
@@ -115,16 +121,21 @@ export class Overload {
       const rest = `: ${this.totals.refused} since its start; ${moreCpu}`;
       found.push(warning('writes-refused', [], 'this member is overloaded, and has refused writes', rest));
     }
+    if (nowMs - this.droppedAtMs < recentMs) {
+      const rest = `: ${this.totals.droppedPackets} since its start; raise the listener's buffer, or write over HTTP`;
+      found.push(warning('packets-dropped', [], 'this member has dropped UDP packets', rest));
+    }
     return found;
   }
 
   statistic(): Statistic {
-    const { answered, waitMs, busyMs, refused, refusedPoints } = this.totals;
+    const { answered, waitMs, busyMs, refused, refusedPoints, droppedPackets } = this.totals;
     const times = { busy_ms: Math.round(busyMs), wait_ms: Math.round(waitMs) };
+    const losses = { refused, refused_points: refusedPoints, dropped_packets: droppedPackets };
     return {
       name: 'write_queue',
       tags: {},
-      values: { ...times, answered, waiting: this.waiting.length, refused, refused_points: refusedPoints },
+      values: { ...times, answered, waiting: this.waiting.length, ...losses },
     };
   }
 

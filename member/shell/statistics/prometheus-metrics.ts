@@ -79,6 +79,7 @@ export const metrics: readonly Metric[] = [
   gauge('writes_waiting', ['write_queue', 'waiting'], 'HTTP writes that are waiting for the tasks.'),
   counter('writes_refused', ['write_queue', 'refused'], 'HTTP writes that were refused because of overload.'),
   counter('points_refused', ['write_queue', 'refused_points'], 'Points in the refused writes. A retry counts again.'),
+  counter('udp_packets_dropped', ['write_queue', 'dropped_packets'], 'UDP packets that found no room to wait.'),
   counter('topic_events', ['topics', 'collected'], 'Events in a topic that this member has learned of.'),
   counter('node_errors', ['nodes', 'errors'], 'Errors in the nodes of running tasks.'),
   counter('load_errors', ['load', 'errors'], 'Failed loads of the [load] folder.'),
