@@ -3,11 +3,18 @@ import { drawClockPlan } from './clocks.ts';
 import { drawInfluxPlan } from './influx-outages.ts';
 import { judgePlan, runOracle } from './judge.ts';
 import { drawSavePlan } from './saves.ts';
-import { drawScriptPlan } from './script-handlers.ts';
+import { drawScriptPlan, firstDefaultSeed } from './script-handlers.ts';
 import { runWriters } from './writers/judge-writers.ts';
 
 test.for([11, 12, 13, 14, 15])('with seed %i, so does a handler in a script', async (seed) => {
   expect((await judgePlan(drawScriptPlan(seed))).violations).toEqual([]);
+});
+
+test.for([
+  [1, 'on a standalone member'],
+  [27, 'on a member that begins to share it at a restart'],
+] as const)('with seed 2,000,000 + %i, so does a handler in a script %s', async ([offset]) => {
+  expect((await judgePlan(drawScriptPlan(firstDefaultSeed + offset))).violations).toEqual([]);
 });
 
 test.for([

@@ -7,6 +7,8 @@ import { storm, type Plan } from './plan.ts';
 export interface ScriptHandlers {
   /** The members that have `share-script-handlers`. */
   readonly sharing: readonly number[];
+  /** A member that has the option from its next start on, as after an upgrade. */
+  readonly upgraded?: number;
   /** The members whose scripts have the handler. The good member is among them. */
   readonly on: readonly number[];
   /** Whether the scripts have a `.topic()` too. */
@@ -20,8 +22,36 @@ export const scriptHandler = 'script/post';
 
 const draws = ['shared', 'unshared', 'option-on-some', 'handler-on-some', 'edited'] as const;
 
+/** From this seed on, two draws play what the option's default means for an upgrade, and for a standalone member. */
+export const firstDefaultSeed = 2_000_000;
+
 /** Fifteen seeds in a row have each draw at each fault level. */
 export function drawScriptPlan(seed: number): Plan {
+  const plan = drawClusterPlan(seed);
+  if (seed < firstDefaultSeed) return plan;
+
+  const draw = draws[seed % draws.length];
+  if (draw === 'unshared') return asStandalone(plan, seed);
+  return draw === 'option-on-some' ? withUpgrade(plan) : plan;
+}
+
+/** A standalone member with the option must tell what one without it tells. */
+function asStandalone(plan: Plan, seed: number): Plan {
+  const scripts = { sharing: [0], on: [0], hasTopic: seed % 2 === 0, edit: null };
+  return { ...plan, scripts, members: [0], good: 0, faults: [], timeouts: [], isStarved: false };
+}
+
+/** The first member that restarts has lacked the option until then. */
+function withUpgrade(plan: Plan): Plan {
+  const { members, good, faults, scripts } = plan;
+  const restart = faults.find(({ kind, member }) => member !== good && (kind === 'stop' || kind === 'crash'));
+  if (restart === undefined || scripts === undefined) return plan;
+
+  const sharing = members.filter((member) => member !== restart.member);
+  return { ...plan, scripts: { ...scripts, sharing, upgraded: restart.member } };
+}
+
+function drawClusterPlan(seed: number): Plan {
   const plan = drawFleetPlan(seed);
   const { members, good, faultLevel } = plan;
   // A machine that runs such scripts before it is added sends for itself. Like a pod that is cut off, that is among the worst faults.
