@@ -3,7 +3,6 @@
  * D27). The rows are in the store, so a backup has them too.
  */
 import { createHash } from 'node:crypto';
-import { since } from '../../base/cluster-version.ts';
 import { matchesAny } from '../../base/placement.ts';
 import { ok } from '../../base/result.ts';
 import { warning, type Warning } from '../../health/warnings/warning.ts';
@@ -26,7 +25,6 @@ import type { KnownUser, UserSource } from './user-source.ts';
 /** What this needs from the running member. */
 export interface LoginsMember {
   clusterId(): string;
-  clusterVersion(): number;
   readonly setups: {
     share(done: (confirmed: readonly string[]) => void): void;
     usersNamed(name: string): readonly ReportedUser[];
@@ -104,11 +102,6 @@ export class SharedLogins {
   endingOf(name: string): Ending {
     this.revision();
     return this.#rows.get(this.#keyOf(name)) ?? noEnding(name);
-  }
-
-  /** Whether all members can read a cookie without a password. */
-  areAllUpgraded(): boolean {
-    return this.#options.member.clusterVersion() >= since.logins;
   }
 
   /** The other members' entries for this name. Call `share` first, to have them up to date. */

@@ -3,21 +3,16 @@ import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:
 import { jsonObject } from '../../json/json-object.ts';
 import { digestIn } from '../../users/bcrypt.ts';
 
-export type Login = {
+export interface Login {
   readonly name: string;
   /** When the person has logged in, by the wall clock. */
   readonly sinceMs: number;
   /** See `Ending`. */
   readonly markMs: number;
-} & (
-  | {
-      /** See `proofOf`. There is one for each member that had a user of this name. */
-      readonly proofs: readonly string[];
-      readonly isOfMetaService: boolean;
-    }
-  /** The form of 0.4.0. It is made only while the cluster has a member of that release. */
-  | { readonly password: string }
-);
+  /** See `proofOf`. There is one for each member that had a user of this name. */
+  readonly proofs: readonly string[];
+  readonly isOfMetaService: boolean;
+}
 
 export interface CookiePlace {
   readonly path: string;
@@ -26,8 +21,6 @@ export interface CookiePlace {
 
 const cookieName = 'kapacitor-on-call';
 const [nonceBytes, tagBytes] = [12, 16];
-/** The content is padded to a multiple of this, so that the cookie doesn't give away a password's length. */
-const paddingBytes = 256;
 
 /**
  * A digest of a bcrypt hash. The salt is in neither the cookie nor a backup, and without it nobody can even test a guess
@@ -42,8 +35,7 @@ export function proofOf(hash: string): string {
 
 /** The value of `Set-Cookie`. `secret` has 64 hexadecimal digits. */
 export function loginCookie(login: Login, secret: string, place: CookiePlace, lifetimeMs: number): string {
-  const json = Buffer.from(JSON.stringify(login));
-  const content = Buffer.alloc(Math.ceil(json.length / paddingBytes) * paddingBytes, ' ').fill(json, 0, json.length);
+  const content = Buffer.from(JSON.stringify(login));
   const nonce = randomBytes(nonceBytes);
   const cipher = createCipheriv('aes-256-gcm', Buffer.from(secret, 'hex'), nonce);
   const sealed = Buffer.concat([nonce, cipher.update(content), cipher.final(), cipher.getAuthTag()]);
@@ -79,10 +71,9 @@ function opened(sealed: Buffer, secret: string): Login | undefined {
     return undefined;
   }
   const json = jsonObject(content.toString());
-  // A login from 0.4.0 has no mark, and so ends with any that is later than itself.
-  const { name, sinceMs, markMs = sinceMs, password, proofs, isOfMetaService } = json.ok ? json.value : {};
+  const { name, sinceMs, markMs, proofs, isOfMetaService } = json.ok ? json.value : {};
   if (typeof name !== 'string' || typeof sinceMs !== 'number' || typeof markMs !== 'number') return undefined;
-  const login = { name, sinceMs: Math.floor(sinceMs), markMs };
-  if (Array.isArray(proofs)) return { ...login, proofs: proofs.map(String), isOfMetaService: isOfMetaService === true };
-  return typeof password === 'string' ? { ...login, password } : undefined;
+  if (!Array.isArray(proofs)) return undefined;
+
+  return { name, sinceMs, markMs, proofs: proofs.map(String), isOfMetaService: isOfMetaService === true };
 }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { err, ok } from '../../../base/result.ts';
 import { mergeEndings, noEnding } from '../../../cluster/logins.ts';
 import { digestIn, hashPassword, saltOf } from '../../users/bcrypt.ts';
+import { loginCookie } from './login-cookie.ts';
 import { PageLogins } from './page-logins.ts';
 
 const [oldKey, newKey] = ['a', 'b'].map((digit) => digit.repeat(64));
@@ -21,7 +22,6 @@ async function loggedIn(password = 'pässword', more = {}) {
     found: ok(user),
     others: [],
     ending: noEnding('ada'),
-    isUpgraded: true,
     usesMetaService: false,
     ...more,
   };
@@ -34,7 +34,6 @@ async function loggedIn(password = 'pässword', more = {}) {
         (world.ending = mergeEndings(world.ending, { ...noEnding(name), loggedOut: [sinceMs] })),
       endingOf: () => world.ending,
       othersNamed: () => world.others.map(({ hash }) => ({ salt: saltOf(hash) })),
-      areAllUpgraded: () => world.isUpgraded,
     },
     usesMetaService: world.usesMetaService,
     cacheExpirationMs: 0,
@@ -46,7 +45,7 @@ async function loggedIn(password = 'pässword', more = {}) {
   const [cookie] = made.value?.split(';') ?? [];
   const visit = async (header = cookie) => {
     const login = logins.loginIn(header);
-    return login && logins.visitorOf(login, place);
+    return login && logins.visitorOf(login);
   };
   return { world, user, logins, made, cookie, visit };
 }
@@ -110,17 +109,10 @@ test('a password that only the cache still accepts gets no cookie', async () => 
   expect((await loggedIn('the old one')).made.error.status).toBe(401);
 });
 
-test('a cookie of 0.4.0 is replaced once all are upgraded, keeps its age, and ends with its replacement', async () => {
-  const { world, logins, cookie, visit } = await loggedIn('pässword', { isUpgraded: false });
-  expect([JSON.parse(contentOf(cookie)).password, await visit()]).toEqual(['pässword', ada]);
-  world.isUpgraded = true;
-  world.ms += 600_000;
-  const replaced = (await visit()).value.cookie;
-  expect(replaced).toContain('; Max-Age=3000;');
-  expect(contentOf(replaced)).not.toContain('ssword');
-  expect(await visit(replaced)).toEqual(ada);
-  await logins.logOut(logins.loginIn(replaced));
-  expect((await visit()).error.hasEnded).toBe(true);
+test('a cookie that holds a password, as those of 0.4.0 did, is no login', async () => {
+  const { world, visit } = await loggedIn();
+  const login = { name: 'ada', sinceMs: world.ms, markMs: 0, password: 'pässword' };
+  expect(await visit(loginCookie(login, oldKey, place, 3_600_000))).toBeUndefined();
 });
 
 test.each(['pässword', ''])('the login of a meta service stays ended if its user comes back (%j)', async (held) => {

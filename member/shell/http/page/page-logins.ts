@@ -18,7 +18,7 @@ import type { Visitor } from './page-api.ts';
 export interface LoginOptions {
   readonly admit: Admission;
   readonly users: Pick<UserSource, 'find' | 'revision'>;
-  readonly shared: Pick<SharedLogins, 'share' | 'logOut' | 'endingOf' | 'removedMs' | 'othersNamed' | 'areAllUpgraded'>;
+  readonly shared: Pick<SharedLogins, 'share' | 'logOut' | 'endingOf' | 'removedMs' | 'othersNamed'>;
   readonly usesMetaService: boolean;
   readonly cacheExpirationMs: number;
   /** New cookies get the first. */
@@ -40,8 +40,6 @@ export interface Attempt {
   readonly address: string;
 }
 
-/** `cookie` is the value of `Set-Cookie`, if the browser's cookie must be replaced. */
-type Visit = Visitor & { readonly cookie?: string };
 type Outcome<T> = Result<T, LoginRefusal>;
 
 /** Browsers drop a cookie of more than 4 kB. */
@@ -108,9 +106,8 @@ export class PageLogins {
     return true;
   }
 
-  async visitorOf(login: Login, place: CookiePlace): Promise<Outcome<Visit>> {
+  async visitorOf(login: Login): Promise<Outcome<Visitor>> {
     if (this.#hasEnded(login)) return ended;
-    if ('password' in login) return this.#visitorWithPassword(login, place);
     const accepts = (user: KnownUser | undefined): boolean =>
       user !== undefined && login.proofs.includes(proofOf(user.hash));
     let found = await this.#find(login.name, 'cached');
@@ -144,24 +141,6 @@ export class PageLogins {
     return hasEnded(login, this.#options.shared.endingOf(login.name));
   }
 
-  /** The new cookie keeps the time of the login, so *Log out* ends copies of the old one too. */
-  async #visitorWithPassword(
-    login: Login & { readonly password: string },
-    place: CookiePlace,
-  ): Promise<Outcome<Visit>> {
-    const { shared } = this.#options;
-    const visitor = await this.#checkPassword(login.name, login.password);
-    if (!visitor.ok) return visitor.error.status === 401 ? notHere : visitor;
-    if (!shared.areAllUpgraded()) return visitor;
-    await shared.share();
-    if (this.#hasEnded(login)) return ended;
-    const { name, sinceMs, password } = login;
-    const cookie = await this.#cookie({ name, sinceMs, markMs: shared.endingOf(name).markMs }, password, place);
-    if (cookie.ok) return ok({ ...visitor.value, cookie: cookie.value });
-    // While the meta service is down, the old cookie goes on working from the cache.
-    return cookie.error.status === 503 ? visitor : cookie;
-  }
-
   /**
    * The password is hashed with each member's salt. So a proof matches a member's entry only if that entry accepts the
    * password, although neither the password nor a hash goes from one member to another.
@@ -171,11 +150,7 @@ export class PageLogins {
     password: string,
     place: CookiePlace,
   ): Promise<Outcome<string>> {
-    const { shared, secrets, lifetimeMs, wallMs, usesMetaService } = this.#options;
-    const leftMs = Math.ceil((login.sinceMs + lifetimeMs - wallMs()) / 1_000) * 1_000;
-    const sealed = (whole: Login): Outcome<string> =>
-      ok(loginCookie(whole, secrets()[0] ?? '', place, Math.min(leftMs, lifetimeMs)));
-    if (!shared.areAllUpgraded()) return sealed({ ...login, password });
+    const { shared, secrets, lifetimeMs, usesMetaService } = this.#options;
     const found = await this.#find(login.name, 'fresh');
     if (!found.ok) return found;
     if (found.value === undefined) return wrong;
@@ -185,7 +160,11 @@ export class PageLogins {
     const proofs = hash === '' ? [proofOf(hash)] : [];
     for (const salt of salts) proofs.push(proofOf(await hashPassword(password, salt)));
     // The check of the password may have come from the cache.
-    return proofs.includes(proofOf(hash)) ? sealed({ ...login, proofs, isOfMetaService: usesMetaService }) : wrong;
+    if (!proofs.includes(proofOf(hash))) return wrong;
+
+    return ok(
+      loginCookie({ ...login, proofs, isOfMetaService: usesMetaService }, secrets()[0] ?? '', place, lifetimeMs),
+    );
   }
 
   async #find(name: string, age: 'cached' | 'fresh'): Promise<Outcome<KnownUser | undefined>> {

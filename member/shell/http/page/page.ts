@@ -118,11 +118,9 @@ export class OnCallPage {
     }
     if (login === undefined)
       return form === null ? reply(200, loginView()) : reply(401, loginView(`${unchanged}Log in, and then try again.`));
-    const visitor = await logins.visitorOf(login, place);
+    const visitor = await logins.visitorOf(login);
     if (!visitor.ok) return refusedLogin(visitor.error, form, visitor.error.hasEnded === true ? ended : []);
-    const { cookie } = visitor.value;
-    const served = await this.#serve(request, visitor.value, form);
-    return cookie === undefined ? served : { ...served, headers: [...served.headers, 'Set-Cookie', cookie] };
+    return this.#serve(request, visitor.value, form);
   }
 
   async #serveForProxy(
