@@ -38,7 +38,7 @@ export type ClusterComparison = {
   readonly unknown: readonly ({ readonly id: string; readonly api: string } & WhyUnknown)[];
 };
 
-export type WhyUnknown = { readonly code: 'older-release' | 'not-answering' | 'not-reported'; readonly reason: string };
+export type WhyUnknown = { readonly code: 'not-answering' | 'not-reported'; readonly reason: string };
 
 export interface TopicOwnerView {
   readonly id: string;

@@ -1,4 +1,4 @@
-import { releaseOf, since } from '../base/cluster-version.ts';
+import { releaseOf } from '../base/cluster-version.ts';
 import type { ClusterId, MemberId } from '../base/ids.ts';
 import type { VersionRanges } from './versions.ts';
 
@@ -10,7 +10,7 @@ export interface MemberProfile {
   readonly api: string;
   readonly roles: readonly string[];
   readonly versions: VersionRanges;
-  /** Members before 0.5.0 name none, and drop it from the records that they pass on. It is not gossiped. */
+  /** It is not gossiped. The records that a release before 0.5.0 has stored lack it. */
   readonly release?: string;
   /** The IP address that the name in `gossip` and `rpc` has on the member itself. Empty if they have none. Passed on like `release`. */
   readonly ip?: string;
@@ -66,6 +66,5 @@ export function isNewerRecord(record: MemberRecord, than: MemberRecord): boolean
 }
 
 export function releaseIn({ versions, release }: MemberProfile): string {
-  // A member that has gone back to an earlier release may keep the name in its store.
-  return (versions.rpc.max >= since.releaseNames && release) || releaseOf(versions.rpc.max);
+  return release || releaseOf(versions.rpc.max);
 }

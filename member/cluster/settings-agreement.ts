@@ -1,4 +1,3 @@
-import { ownVersion, since } from '../base/cluster-version.ts';
 import { formatGoDuration } from '../base/duration.ts';
 import { warning, type Warning } from '../health/warnings/warning.ts';
 import type { MemberRecord } from './member-record.ts';
@@ -56,17 +55,15 @@ export function settingsWarnings(members: readonly MemberRecord[]): readonly War
 }
 
 const sharingOptions = [
-  { what: 'tasks', flag: 'sharesTasks', firstVersion: since.sharedTasks, condition: '' },
-  { what: 'services', flag: 'sharesServices', firstVersion: since.sharedServices, condition: ' and allow overrides' },
+  { what: 'tasks', flag: 'sharesTasks', condition: '' },
+  { what: 'services', flag: 'sharesServices', condition: ' and allow overrides' },
 ] as const;
 
-/** A member whose setup is unknown causes no warning. For one that is too old, the others warn that sharing waits. */
+/** A member whose setup is unknown causes no warning. */
 export function aboutSharing(
-  members: readonly { readonly api: string; readonly setup: Setup | null; readonly version?: number }[],
+  members: readonly { readonly api: string; readonly setup: Setup | null }[],
 ): readonly Warning[] {
-  return sharingOptions.flatMap(({ what, flag, firstVersion, condition }) => {
-    if (members.some(({ version = ownVersion }) => version < firstVersion)) return [];
-
+  return sharingOptions.flatMap(({ what, flag, condition }) => {
     const lacking = members.flatMap(({ api, setup }) => (setup === null || setup[flag] === true ? [] : api));
     if (lacking.length === 0 || !members.some(({ setup }) => setup?.[flag] === true)) return [];
 

@@ -42,6 +42,8 @@ export interface WorldSettings {
   readonly keepRecoveredMs?: number;
   /** If set, members have names, and get a new IP address with each start. DNS gives the old one for this long. */
   readonly dnsCacheMs?: number | undefined;
+  /** Whether this member gives copies of its tasks' state (rule D49). By default, all do. */
+  readonly givesCopies?: (member: SimMember) => boolean;
 }
 
 export interface SimMember {
@@ -95,6 +97,10 @@ export class SimWorld {
     this.#gossip = new SimGossipNetwork(this.network);
     this.#rpc = new SimRpc(this.network, (leaving) => witness.onAnswer?.(leaving));
     this.#rpc.onSearched = () => void (this.#hasSearched = true);
+
+    const { givesCopies } = settings;
+    if (givesCopies !== undefined)
+      this.#rpc.givesCopies = (host) => [...this.members.values()].some((one) => one.host === host && givesCopies(one));
   }
 
   get nowMs(): number {

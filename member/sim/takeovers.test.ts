@@ -6,8 +6,8 @@ import { byHost, from, TaskBench } from './testing/task-bench.ts';
 
 const script = `${from}|alert().crit(lambda: "v" > 5)${byHost}`;
 
-async function renamedWhileFiring(count: number, settings = {}) {
-  const bench = await TaskBench.open(count, { old: script }, settings);
+async function renamedWhileFiring(count: number) {
+  const bench = await TaskBench.open(count, { old: script });
   await bench.feed(2, { a: 9 });
 
   bench.cluster.define('new', script);
@@ -66,14 +66,6 @@ describe.for([1, 3])('with %i members', (count) => {
       'a is OK: it was cleared by hand, because the rule old was renamed to new. The fault may last.',
     );
   });
-});
-
-test('the takeover waits for cluster version 11, but a clear reaches the renamed task', async () => {
-  const bench = await renamedWhileFiring(3, { rpcVersions: { 0: 10 } });
-  expect(tasksOf(bench)).toEqual(['old']);
-
-  await clear(bench);
-  expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'a=CRITICAL']);
 });
 
 test.for([4, 18, 29])('with seed %i, a rename during a fault loses no page', async (seed) => {

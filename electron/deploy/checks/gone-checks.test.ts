@@ -15,9 +15,7 @@ const [asking, plain] = ['', '// '].map((start) => ({
 
 test.each([
   ['an original', undefined, [asking]],
-  ['a mixed cluster', { members: [{ release: '0.6.0' }, { release: '0.5.0' }] }, [asking]],
-  ['members that name no release', { members: [{}] }, [asking]],
-  ['a new cluster', { members: [{ release: '0.6.0' }, { release: '0.10.0' }] }, []],
+  ['our members', { members: [{ release: '0.10.0' }] }, []],
 ])('a plan for %s says whether gone series stay open', async (_, view, noted) => {
   const checks = await checkGoneSeries([asking, plain], [{ api: stubClient(() => view ?? 404) }], new Outlines());
   expect([...checks.keys()]).toEqual(noted);

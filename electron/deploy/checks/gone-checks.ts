@@ -1,13 +1,10 @@
-/** Says where `alertsEndWhenGone` has no effect. Older members accept the var, so nothing else would tell. */
+/** Says where `alertsEndWhenGone` has no effect. InfluxData's Kapacitor accepts the var, so nothing else would tell. */
 import { getMemberAbilities } from '../../../member/api/routes/cluster.ts';
-import { releaseOf, since } from '../../../member/base/cluster-version.ts';
 import type { Change, ChecksByChange } from '../change.ts';
 import type { Outlines } from '../routes/outlines.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
 
-const neededRelease = releaseOf(since.goneSeries);
-
-/** Adds a note to each change that uses the var, unless all members are known to be new enough for it. */
+/** Adds a note to each change that uses the var, unless all members are known to be ours. */
 export async function checkGoneSeries(
   changes: readonly Change[],
   members: readonly Pick<ReachedMember, 'api'>[],
@@ -20,14 +17,11 @@ export async function checkGoneSeries(
   if (users.length === 0) return new Map();
 
   const views = await Promise.all(members.map(({ api }) => api.send(getMemberAbilities)));
-  const isSupported = views.every((view) => view.ok && view.value.members.every(({ release }) => isNewEnough(release)));
-  if (isSupported) return new Map();
+  if (views.every((view) => view.ok)) return new Map();
 
-  const text = `The alert of a series that is gone stays open, unless all members run Kapacitor Lab ${neededRelease} or later.`;
+  const text = 'The alert of a series that is gone stays open, unless all members run Kapacitor Lab.';
   return new Map(users.map((change) => [change, [{ of: 'original', result: 'note', text }]]));
 }
-
-const isNewEnough = (release = ''): boolean => release.localeCompare(neededRelease, 'en', { numeric: true }) >= 0;
 
 async function endsGoneSeries({ steps }: Change, outlines: Outlines): Promise<boolean> {
   for (const { wanted } of steps) {

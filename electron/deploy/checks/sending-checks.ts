@@ -1,6 +1,5 @@
 /** Checks whether the members can run the new and changed handlers. */
-import { neededVersion } from '../../../member/api/handler-versions.ts';
-import { releaseOf } from '../../../member/base/cluster-version.ts';
+import { findOwnOption } from '../../../member/api/own-options.ts';
 import { evidenceVersion } from '../../../member/base/format-version.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
@@ -12,9 +11,6 @@ import { MemberServices, serviceUse, unmetNeedOn, type SendingAbility } from '..
 import type { ReachedMember } from '../server/reached-member.ts';
 
 type MemberAbility = SendingAbility & { readonly name: string };
-
-/** The highest cluster version of a member that answers as `isOld`. */
-const oldVersion = 4;
 
 /** Asks all members about each handler, whichever of them gets the change, because a cluster shares its handlers. */
 export async function checkSending(
@@ -48,11 +44,11 @@ export async function checkSending(
 function handlerChecks({ kind, options }: HandlerDefinition, abilities: readonly MemberAbility[]): RolloutCheck[] {
   const checks: RolloutCheck[] = [];
 
-  const need = neededVersion({ kind, options });
-  const old = abilities.filter(({ isOld }) => isOld);
-  if (need !== null && need.version > oldVersion && old.length > 0) {
-    const subject = need.what.replace(/^the /, 'The ');
-    const text = `${subject} needs members of ${releaseOf(need.version)} or later, unlike ${joinNames(old)}. Upgrade, or leave it out.`;
+  const ownOption = findOwnOption({ kind, options });
+  const originals = abilities.filter(({ isOriginal }) => isOriginal);
+  if (ownOption !== null && originals.length > 0) {
+    const subject = ownOption.replace(/^the /, 'The ');
+    const text = `${subject} needs members of Kapacitor Lab, unlike ${joinNames(originals)}. Upgrade, or leave it out.`;
     checks.push(errorCheck(text));
   }
 

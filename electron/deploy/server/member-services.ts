@@ -24,8 +24,8 @@ type HandlerOptions = Pick<HandlerDefinition, 'kind' | 'options'>;
 
 /** A member's answer to whether a handler can send. */
 export interface SendingAbility {
-  /** True for an original, or a member of 0.3.0 or earlier. */
-  readonly isOld: boolean;
+  /** True for a server that can't check a handler itself. */
+  readonly isOriginal: boolean;
   /** Continues the sentence "It can't send, because". Null if no problem is known. */
   readonly problem: string | null;
   /** The known gaps in the service's settings. Null if handlers need nothing there, as in a lab. */
@@ -145,11 +145,11 @@ async function fetchAbility(api: ApiClient, use: ServiceUse): Promise<ApiResult<
   const check = await api.send(checkHandler(use.kind, use.entry));
   if (check.ok) {
     const { problem, gaps } = check.value;
-    if (gaps !== undefined || problem !== null) return ok({ isOld: false, problem, gaps: gaps ?? null });
+    if (gaps !== undefined || problem !== null) return ok({ isOriginal: false, problem, gaps: gaps ?? null });
 
     // A member up to 0.8.0 shows the gaps only in its configuration.
     const configured = await fetchAbilityFromConfig(api, use);
-    return configured.ok ? ok({ isOld: false, problem, gaps: configured.value.gaps ?? {} }) : configured;
+    return configured.ok ? ok({ isOriginal: false, problem, gaps: configured.value.gaps ?? {} }) : configured;
   }
 
   const { code, status } = check.error;
@@ -157,27 +157,28 @@ async function fetchAbility(api: ApiClient, use: ServiceUse): Promise<ApiResult<
 
   // With status 400, an older member says that it doesn't know this kind.
   const isHidden = code === 'forbidden' || status === 400;
-  return isHidden ? ok({ isOld: false, problem: null, isHidden }) : check;
+  return isHidden ? ok({ isOriginal: false, problem: null, isHidden }) : check;
 }
 
 /** Works the answer out from the configuration, for a server that can't check a handler itself. */
 async function fetchAbilityFromConfig(api: ApiClient, { kind, entry }: ServiceUse): Promise<ApiResult<SendingAbility>> {
   const needsNoService = /^(exec|log|tcp|publish|group|aggregate)$/.test(kind) || (kind === 'post' && entry === '');
-  if (needsNoService) return ok({ isOld: true, problem: null });
+  if (needsNoService) return ok({ isOriginal: true, problem: null });
 
   const name = kind === 'post' ? 'httppost' : kind;
   const section = await api.send(getConfigSection(name));
-  if (!section.ok) return isUnavailable(section.error) ? ok({ isOld: true, problem: null, isHidden: true }) : section;
+  if (!section.ok)
+    return isUnavailable(section.error) ? ok({ isOriginal: true, problem: null, isHidden: true }) : section;
 
   const elements = section.value.elements.filter(
     ({ options }) => entry === '' || Object.values(options).includes(entry),
   );
   if (elements.length === 0 && entry !== '')
-    return ok({ isOld: true, problem: `the configuration has no ${name} called "${entry}"` });
+    return ok({ isOriginal: true, problem: `the configuration has no ${name} called "${entry}"` });
 
   const isOff = elements.every(({ options }) => options['enabled'] === false);
-  if (isOff) return ok({ isOld: true, problem: `${name} is not enabled in the configuration` });
+  if (isOff) return ok({ isOriginal: true, problem: `${name} is not enabled in the configuration` });
 
   const config = { [name]: section.value.elements.map(({ options }) => options) };
-  return ok({ isOld: true, problem: null, gaps: findServiceGaps(kind, entry, config) });
+  return ok({ isOriginal: true, problem: null, gaps: findServiceGaps(kind, entry, config) });
 }

@@ -8,7 +8,6 @@ import { originOf } from '../delivery/origin.ts';
 import type { DeliveryState } from '../delivery/state.ts';
 import { noFollowers, registerOf, type Register } from '../model/register.ts';
 import { noSends } from '../model/sends.ts';
-import { sourceForPeers } from '../older-members.ts';
 import { isSteady } from '../ownership/headway.ts';
 import { toHandlerProgress } from '../ownership/pending.ts';
 import type { OwnershipState, Pending } from '../ownership/state.ts';
@@ -178,7 +177,7 @@ function sendAsk(state: OwnershipState, out: Outgoing, peer: Peer): void {
     const pending = state.pending.get(key);
     if (pending === undefined) return [];
     const { topic, event } = pending.publication;
-    return [{ topic, event, group: sourceForPeers(state.view, pending.source) }];
+    return [{ topic, event, group: pending.source }];
   });
 
   const message: PeerRequest = { kind: 'ask', keys, events, isCatchingUp: isCatchingUp(state, peer) };

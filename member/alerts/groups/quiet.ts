@@ -2,7 +2,6 @@
  * Says whether somebody has silenced or acknowledged one of a group's alerts, in the group's source topic or in the
  * topic that the alert was forwarded from. A group sends no reminders for such alerts (rule D39).
  */
-import { since } from '../../base/cluster-version.ts';
 import { acknowledgementsOf, silenceOf } from '../silences/book.ts';
 import type { SilencesState } from '../silences/state.ts';
 import type { OpenAlert } from './open-alerts.ts';
@@ -20,9 +19,7 @@ export function isSilenced(state: SilencesState, alert: Alert): boolean {
   );
 }
 
-/** All owners must agree on whether a reminder is due, so this counts only once all members know of it. */
 export function isAcknowledged(state: SilencesState, alert: Alert): boolean {
-  if (state.view.version < since.acknowledgedInGroups) return false;
   return topicsOf(alert).some((topic) =>
     acknowledgementsOf(state, { topic, event: alert.id }).some(
       (one) => one.acknowledgement?.level === alert.seen.level,

@@ -41,7 +41,7 @@ export type NodeKind = 'point' | 'repeat' | 'change';
  * - `carried`: the level that an alert had on the server from which it was imported.
  * - `correction`: the current level, after an older one may have arrived late (rule D31).
  * - `resent`: the current level, because a person has asked for it.
- * - `unplaced`: an alert node's event while some member is too old to know places, or one that was stored then.
+ * - `unplaced`: an event that has no place, such as one that an early release has stored.
  */
 export type EventKind =
   | NodeKind

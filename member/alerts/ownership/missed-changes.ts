@@ -11,7 +11,6 @@ import { writeNote } from '../history/note-storage.ts';
 import { joinKey } from '../model/event-key.ts';
 import { overtaken } from '../model/notes.ts';
 import type { Level, Publication } from '../model/publication.ts';
-import { sourceForPeers } from '../older-members.ts';
 import type { StepContext } from '../step/state.ts';
 import { lastComplete } from './deduplication-facts.ts';
 import { happenedMs, nextOfSource } from './pending.ts';
@@ -61,7 +60,7 @@ export function reportMissedChanges(context: StepContext<OwnershipState>): void 
     if (!mayBeChange(pending)) continue;
 
     const { topic, event, level, timeNs } = pending.publication;
-    const complete = bySource.get(joinKey([topic, event, sourceForPeers(state.view, pending.source)])) ?? [];
+    const complete = bySource.get(joinKey([topic, event, pending.source])) ?? [];
     const others = [...complete, ...nextPending(state, pending)];
 
     const misses = lateQueues(pending).flatMap((queue) => {

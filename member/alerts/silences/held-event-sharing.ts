@@ -9,7 +9,6 @@ import { heldRowKey, type Held, type Unsent } from '../model/copy.ts';
 import { levelRank } from '../model/level.ts';
 import { textHash } from '../model/murmur3.ts';
 import type { Publication } from '../model/publication.ts';
-import { allKnowPlaces } from '../older-members.ts';
 import { queueHeld, unqueueHeld } from '../peers/queues.ts';
 import type { PeersState } from '../peers/state.ts';
 import type { StepContext } from '../step/state.ts';
@@ -21,7 +20,7 @@ import type { SilencesState } from './state.ts';
 
 /** Whether the other members keep this event too, if it is held back. */
 export function isShared(state: TopicsState, unsent: Unsent): boolean {
-  return state.view.isInitialized && allKnowPlaces(state.view) && isShareable(state, unsent);
+  return state.view.isInitialized && isShareable(state, unsent);
 }
 
 /** A group's own event is not shared, because its next review makes it again. */

@@ -11,7 +11,6 @@ import { joinKey } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { noSends, type OwnSend } from '../model/sends.ts';
-import { allKnowPlaces } from '../older-members.ts';
 import { correct } from '../ownership/corrections.ts';
 import { publishShared } from '../ownership/event-intake.ts';
 import { seenHead } from '../ownership/seen.ts';
@@ -19,7 +18,6 @@ import { restatement } from '../publishing/restatement.ts';
 import { silenceOf } from '../silences/book.ts';
 import type { StepContext, StepState } from '../step/state.ts';
 import { findHead } from '../topics/topics.ts';
-import { withoutPlace } from '../unplaced.ts';
 import type { StoredRegister } from '../wire/message-reader.ts';
 import { fromWireRegister, toStoredRegister } from '../wire/registers.ts';
 import type { SentAlone, SyncState } from './state.ts';
@@ -99,7 +97,7 @@ function reconcile(context: StepContext<SyncState>, { topic, event, register }: 
 
   const via = origin.via === null ? [] : [origin.via];
   const provenance = { ordinal: ['0', ...via].join('<'), via, cause: 'membership-change' } as const;
-  publishShared(context, allKnowPlaces(state.view) ? change : withoutPlace(change, undefined), provenance);
+  publishShared(context, change, provenance);
 }
 
 function rowKey({ topic, event, register }: SentAlone): string {

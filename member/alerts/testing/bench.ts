@@ -1,4 +1,3 @@
-import { ownVersion } from '../../base/cluster-version.ts';
 import { memberId, type MemberId } from '../../base/ids.ts';
 import { ok } from '../../base/result.ts';
 import type { MemberStatus } from '../../base/observation.ts';
@@ -167,7 +166,6 @@ export function view(
     isInitialized: true,
     isWaiting: false,
     members: [A, B, C].map((id) => ({ id, status: statuses[id] ?? 'alive', mayOwn: true })),
-    version: ownVersion,
     ownersVersion: 1,
     redundancy: 2,
     delayPerMemberMs: 2000,

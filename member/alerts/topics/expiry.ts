@@ -9,7 +9,6 @@ import { memberId, type MemberId } from '../../base/ids.ts';
 import { ownOf } from '../../base/own-members.ts';
 import { alertKey, joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
-import { allKnowPlaces } from '../older-members.ts';
 import type { PeersState } from '../peers/state.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepContext, StepState } from '../step/state.ts';
@@ -47,9 +46,9 @@ export function expireRecovered(
   if (expiredMs > state.expiry.expiredMs) saveExpiry({ state, out }, { ...state.expiry, expiredMs });
 }
 
-/** In a cluster, all members must know of expiry, and this one must not have missed anything. */
+/** In a cluster, this member must not have missed anything. */
 function isExpiring({ options, view, syncedWallMs }: PeersState): boolean {
-  return options.keepRecoveredMs > 0 && (!view.isInitialized || (allKnowPlaces(view) && syncedWallMs !== null));
+  return options.keepRecoveredMs > 0 && (!view.isInitialized || syncedWallMs !== null);
 }
 
 function isExpired(state: StepState, { level, completedMs }: Outline): boolean {
@@ -60,7 +59,7 @@ function isExpired(state: StepState, { level, completedMs }: Outline): boolean {
 export function hasOutlivedRecoveries(state: PeersState, receivedWallMs: number): boolean {
   const { keepRecoveredMs, handlerRetryForMs } = state.options;
   const isOld = keepRecoveredMs > 0 && ageMs(state, receivedWallMs) > Math.max(keepRecoveredMs, 2 * handlerRetryForMs);
-  return isOld && state.peers.size > 0 && allKnowPlaces(state.view);
+  return isOld && state.peers.size > 0;
 }
 
 type Facts = Pick<SyncAnswer, 'expiredMs' | 'syncedMs'>;

@@ -3,7 +3,6 @@
  * completions in any order, so the two states' sends and followers are merged, whichever wins. The merge also notices
  * if this member's own send was overtaken, which `ownership/corrections.ts` then corrects (rule D31).
  */
-import { since } from '../../base/cluster-version.ts';
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';
 import { coversSends, hasSendAfter, joinSends, type OwnSend } from '../model/sends.ts';
@@ -46,7 +45,7 @@ export function mergeHead(context: StepContext<TopicsState>, topic: string, even
       own.level === register.level ? joinOwnSends(register.ownSend, own) : joinOwnSends(own, register.ownSend);
 
   const isStored = isNewer && mergeRegister(state, out, topic, event, register);
-  return { isStored, overtaken: isStored && isJudged && isUnknownTo(state, register, own) ? own : null };
+  return { isStored, overtaken: isStored && isJudged && isUnknownTo(register, own) ? own : null };
 }
 
 /** Notes a send of this member in the head of its source. If it had the head's own level, others are told of it too. */
@@ -70,12 +69,9 @@ function adoptFollowers(winner: Register, loser: Register): boolean {
   return added.length > 0;
 }
 
-/**
- * Whether the state's sender didn't know of this member's send. A member of 0.1.0 lists no sends at all, and can't be
- * judged.
- */
-export function isUnknownTo({ view }: TopicsState, { sends }: Register, own: OwnSend): boolean {
-  return !coversSends(sends, own.sends) && (view.version >= since.corrections || Object.keys(sends).length > 0);
+/** Whether the state's sender didn't know of this member's send. */
+export function isUnknownTo({ sends }: Register, own: OwnSend): boolean {
+  return !coversSends(sends, own.sends);
 }
 
 function joinOwnSends(newer: OwnSend | null, older: OwnSend | null): OwnSend | null {

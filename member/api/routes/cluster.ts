@@ -83,9 +83,7 @@ const memberAddresses = clusterBody
 /** The part of `getCluster` that leads from one member to the others. */
 export const getMemberAddresses = read(clusterPath, memberAddresses);
 
-const memberAbilities = clusterBody
-  .pick({ 'shared-script-handlers': true })
-  .extend({ members: z.array(clusterMember.pick({ release: true })) });
+const memberAbilities = clusterBody.pick({ 'shared-script-handlers': true }).extend({ members: z.array(z.unknown()) });
 
 /** The part of `getCluster` that says what the members can do. */
 export const getMemberAbilities = read(clusterPath, memberAbilities);

@@ -109,7 +109,6 @@ export class CoreWorld {
       roles: ['worker'],
       versions: ownVersionRanges,
       release: '0.5.0',
-      neededVersion: () => null,
       redundancy: 0,
       delayPerMemberMs: 10_000,
       fullSyncIntervalMs: 300_000,

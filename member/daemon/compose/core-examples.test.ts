@@ -49,7 +49,6 @@ test('the cluster saves its identity before it calls the member that it should a
     roles: ['worker'],
     versions: ownVersionRanges,
     release: '0.5.0',
-    neededVersion: () => null,
     redundancy: 0,
     delayPerMemberMs: 10_000,
     fullSyncIntervalMs: 300_000,

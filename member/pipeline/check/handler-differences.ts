@@ -1,5 +1,5 @@
 /** Finds what a release of the original Kapacitor would refuse in a handler, or send differently (differences.md). */
-import { neededVersion } from '../../api/handler-versions.ts';
+import { findOwnOption } from '../../api/own-options.ts';
 import { ownOf } from '../../base/own-members.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { recordOf, textOf, type JsonObject } from '../../handlers/json-parts.ts';
@@ -21,9 +21,6 @@ const laterOptions: Readonly<Record<string, readonly string[]>> = {
   pushover: ['user-key'],
   smtp: ['to-field'],
 };
-
-/** What our handlers have gained after this cluster version, no original has. */
-const lastSharedVersion = 3;
 
 /** The options that 1.5.4 takes only in nanoseconds. */
 const durationOptions: Readonly<Record<string, string>> = { aggregate: 'interval', alerta: 'timeout', post: 'timeout' };
@@ -57,8 +54,8 @@ export function handlerDifferences(
   const given = recordOf(options);
   const isUnknown = kind === 'group' || (original === '1.5' && laterKinds.includes(kind));
   if (isUnknown) return [refused(original, span, `the handler ${kind}`)];
-  const need = neededVersion({ kind, options: given });
-  if (need !== null && need.version > lastSharedVersion) return [refused(original, span, need.what)];
+  const ownOption = findOwnOption({ kind, options: given });
+  if (ownOption !== null) return [refused(original, span, ownOption)];
   const unknown = original === '1.5' ? (ownOf(laterOptions, kind) ?? []) : kind === 'opsgenie2' ? ['details'] : [];
   const option = unknown.find((name) => Object.hasOwn(given, name));
   if (option !== undefined) return [refused(original, span, `the option ${option}`)];

@@ -73,8 +73,6 @@ export interface NodeTopics {
   readonly topic: string;
   /** See `Publication`. */
   readonly node: number;
-  /** True if the handlers would be shared, had the cluster been new enough when the task started. */
-  readonly awaitsSharing: boolean;
 }
 
 export interface AttachedAlert extends NodeTopics {

@@ -57,10 +57,9 @@ export class CopyRequester {
     this.#options = options;
   }
 
-  /** The living members that are new enough to give a copy. */
+  /** The living members. */
   listPeers(): readonly MemberId[] {
-    const { peers } = this.#options;
-    return peers.list().filter((member) => peers.givesCopies(member));
+    return this.#options.peers.list();
   }
 
   has(wanted: WantedCopy): boolean {

@@ -9,16 +9,10 @@ import type { PeerQuestion } from './questions.ts';
 
 /** The other members, as far as the tasks need them. */
 export interface OpinionPeers {
-  /** The living members that are new enough to be asked. */
+  /** The living members. */
   list(): readonly MemberId[];
   /** Whether `list` has all other members. */
   canAskAll(): boolean;
-  /** Whether some living member is too old to be asked. */
-  hasOld(): boolean;
-  /** Whether the member tells the others about its silenced and inhibited events. False for 0.3.0 or earlier. */
-  sharesHeld(id: MemberId): boolean;
-  /** Whether the member can give a copy of a task's state (rule D49). False for 0.8.0 or earlier. */
-  givesCopies(id: MemberId): boolean;
   /** `[alert] delay-per-member`: how long one member waits for another. It is the usual timeout of a question. */
   delayMs(): Millis;
   /** `done` gets null if the call has failed or timed out. Use `askOne` or `askAll` instead. */

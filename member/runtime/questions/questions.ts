@@ -1,7 +1,6 @@
 /**
- * The nine questions that the tasks of one member ask those of another. All travel in the one call `Tasks/Opinions`, and
- * only this file knows in which of its fields. A member that is too old for a question leaves the field out, and each
- * `read` says what that means.
+ * The eight questions that the tasks of one member ask those of another. All travel in the one call `Tasks/Opinions`, and
+ * only this file knows in which of its fields.
  */
 import type { CopyName, CopyOffer, PageQuestion } from '../../alerts/publishing/copy-messages.ts';
 import type {
@@ -14,7 +13,6 @@ import type {
   RunSpan,
   Source,
   WatchedGroup,
-  Witness,
   WritesAnswer,
   WritesQuestion,
 } from '../../alerts/publishing/opinions.ts';
@@ -38,20 +36,12 @@ export function getOpinions(questions: readonly Question[]): PeerQuestion<readon
   return peerQuestion({ questions }, ({ opinions }) => opinions);
 }
 
-/** The same, and if they are wanted, the open alerts of the member's `group` handlers (rule D39). */
-export function getOpinionsAndWitnesses(
-  questions: readonly Question[],
-  wantsWitnesses: boolean,
-): PeerQuestion<{ readonly opinions: readonly Opinion[]; readonly witnesses: readonly Witness[] }> {
-  return peerQuestion({ questions, wantsWitnesses }, ({ opinions, witnesses = [] }) => ({ opinions, witnesses }));
-}
-
 /** When the member last got points from each source, in the same order (rule D33). */
 export function getArrivals(sources: readonly Source[]): PeerQuestion<readonly Arrival[]> {
   return peerQuestion({ sources }, ({ arrivals }) => arrivals);
 }
 
-/** How long ago each task last had data, in the same order. Null if it has had none, or the member is before 0.7.0. */
+/** How long ago each task last had data, in the same order. Null if it has had none. */
 export function getInputAges(tasks: readonly string[]): PeerQuestion<readonly (Millis | null)[]> {
   // A task travels as the retention policy of a database without a name.
   const sources = tasks.map((task) => ({ db: '', rp: task }));
@@ -73,7 +63,7 @@ export function getBatchRuns(tasks: readonly string[]): PeerQuestion<readonly Ru
   return peerQuestion({ runsOf: tasks }, ({ runs = [] }) => runs);
 }
 
-/** What the member can give of each task's state, in the same order (rule D49). Empty if it is before 0.9.0. */
+/** What the member can give of each task's state, in the same order (rule D49). */
 export function getCopyOffers(offersOf: readonly CopyName[]): PeerQuestion<readonly CopyOffer[]> {
   return peerQuestion({ offersOf }, ({ offers = [] }) => offers);
 }
@@ -86,7 +76,6 @@ export function getCopyPage(pageOf: PageQuestion): PeerQuestion<string> {
 /** This member's side: one function for each question. */
 export interface Answerers {
   opinion(question: Question): Opinion;
-  witnesses(): readonly Witness[];
   arrival(source: Source): Arrival;
   inputAgeMs(task: string): Millis | null;
   watchedGroups(question: GroupsQuestion): readonly WatchedGroup[];
@@ -98,7 +87,7 @@ export interface Answerers {
 
 /** Fills every field of the answer, so a new one does not compile until it has a line here. */
 export function answerQuestions(request: OpinionsRequest, answerers: Answerers): Required<OpinionsAnswer> {
-  const { questions, sources, wantsWitnesses, groupsOf, writes, runsOf = [], offersOf = [], pageOf } = request;
+  const { questions, sources, groupsOf, writes, runsOf = [], offersOf = [], pageOf } = request;
   const answerSource = (source: Source): Arrival =>
     source.db === '' ? { agoMs: answerers.inputAgeMs(source.rp) ?? -1 } : answerers.arrival(source);
 
@@ -106,7 +95,6 @@ export function answerQuestions(request: OpinionsRequest, answerers: Answerers):
     kind: 'opinions',
     opinions: questions.map((question) => answerers.opinion(question)),
     arrivals: sources.map(answerSource),
-    witnesses: wantsWitnesses === true ? answerers.witnesses() : [],
     writes: writes ? answerers.wholeWrites(writes) : null,
     groups: groupsOf ? answerers.watchedGroups(groupsOf) : [],
     runs: answerers.batchRuns(runsOf),

@@ -131,11 +131,6 @@ export class SetupExchange {
     return this.#peers.get(id)?.held ?? null;
   }
 
-  /** Tells the member's starts apart. Null if it has not reported its setup. */
-  runOf(id: MemberId): string | null {
-    return this.#peers.get(id)?.held?.version.replace(/\.\d+$/, '') ?? null;
-  }
-
   /** False if the member has not reported its setup since this one's has changed, or has announced a newer one. */
   isCurrent(id: MemberId): boolean {
     const peer = this.#peers.get(id);

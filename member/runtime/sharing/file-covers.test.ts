@@ -31,7 +31,7 @@ function secondsUntilRetired(otherListedMs: number): number {
       if (saves.some((one) => one.key === key && one.save.row === '')) retiredMs = scheduler.nowMs;
     },
   };
-  const member = { taskTable, clusterVersion: () => 10, clusterView: () => ({ 'member-id': 'self', members }) };
+  const member = { taskTable, clusterView: () => ({ 'member-id': 'self', members }) };
 
   new FileCovers(member, () => true).noteLoaded();
   while (scheduler.step(60_000));

@@ -78,7 +78,7 @@ export interface Plan {
   readonly round?: number;
   /** True if all handlers send to one receiver, which takes one request at a time. */
   readonly hasOneDestination?: boolean;
-  /** The members are too old to copy their tasks' state, so each has to warm up by itself. */
+  /** The members give no copies of their tasks' state, so each has to warm up by itself. */
   readonly lacksCopies?: boolean;
   readonly faultLevel: FaultLevel;
   /** Each second's points, in the order in which they are written. */

@@ -5,8 +5,8 @@ export const scriptBugs: readonly PlantedBug[] = [
   {
     name: 'every member owns its script topics alone (rule D13)',
     file: 'alerts/step/owners.ts',
-    right: 'view.isInitialized && view.version >= since.scriptTopics',
-    wrong: 'false',
+    right: 'const ids = view.isInitialized',
+    wrong: 'const ids = false',
     seed: 20,
   },
   {

@@ -76,7 +76,6 @@ export function clusterFacts(api: PageApi): ClusterFacts {
       ...(missing > 0
         ? [`This member has no contact with ${missing} of ${members.length} members. What only they know is missing.`]
         : []),
-      ...api.silences.warnings().map((warning) => `Silences may not hold: ${warning}.`),
     ],
     firing,
     grouped: reportedAlerts(api, firing),

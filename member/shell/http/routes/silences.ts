@@ -28,7 +28,6 @@ type Alerts = readonly { readonly topic: string; readonly id: string }[];
 export interface SilenceRoutesApi {
   wallMs(): number;
   list(): readonly SilenceView[];
-  warnings(): readonly string[];
   add(silence: Silence, person: Person, replaces?: string): Promise<Result<SilenceView, OperationError>>;
   acknowledge(alerts: Alerts, person: Person, forMs?: number): Promise<readonly string[]>;
   end(id: string, kind: 'silence' | 'acknowledgement', person: Person): Promise<Result<void, OperationError>>;
@@ -67,7 +66,7 @@ export function silenceRoutes(
     {
       method: 'GET',
       pattern: basePath + silencesPath,
-      handle: () => quickJson({ silences: api.list(), warnings: api.warnings() } satisfies Sent<typeof silenceList>),
+      handle: () => quickJson({ silences: api.list(), warnings: [] } satisfies Sent<typeof silenceList>),
     },
     { method: 'POST', pattern: basePath + silencesPath, handle: (exchange) => add(exchange, api, topics, listTasks()) },
     ending(silencesPath, 'silence'),
@@ -98,7 +97,7 @@ async function add(
     (made) =>
       quickJson({
         ...made,
-        warnings: [...api.warnings(), ...unknownTaskWarnings(made.match.task, tasks)],
+        warnings: unknownTaskWarnings(made.match.task, tasks),
       } satisfies Sent<typeof savedSilence>),
   );
 }

@@ -1,5 +1,5 @@
 /** Plays a rolling restart on a cluster, and gives the same data and edits to an undisturbed standalone member. */
-import { since } from '../../../base/cluster-version.ts';
+import { ownVersion } from '../../../base/cluster-version.ts';
 import { TaskCluster } from '../../task-cluster.ts';
 import {
   firstStop,
@@ -26,8 +26,11 @@ const readyWithin = 30;
 const incidentLasts = 5;
 
 export async function playRolling(plan: RollingPlan): Promise<RollingOutcome> {
-  const rpcVersions = plan.oldMember === null ? {} : { [plan.oldMember]: since.stateCopies - 1 };
-  const cluster = await TaskCluster.open(members.length, plan.seed, { rpcVersions });
+  const rpcVersions = plan.oldMember === null ? {} : { [plan.oldMember]: ownVersion - 1 };
+  const cluster = await TaskCluster.open(members.length, plan.seed, {
+    rpcVersions,
+    givesCopies: ({ rpcVersion }) => rpcVersion === ownVersion,
+  });
   const reference = await TaskCluster.open(1, plan.seed);
   for (const { world } of [cluster, reference]) await world.run(startMs - world.nowMs);
 

@@ -30,7 +30,7 @@ export interface RollingPlan {
   readonly seed: number;
   /** Each begins once all members are ready. */
   readonly restarts: readonly Restart[];
-  /** A member of 0.8.0, which gives no copy and is left running. */
+  /** A member with the previous RPC version, which is left running. It gives no copies. */
   readonly oldMember: number | null;
   /** Whether all members crash shortly before, so that every donor is cold. */
   readonly startsCold: boolean;

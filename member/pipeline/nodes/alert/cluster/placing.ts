@@ -3,7 +3,6 @@ import type { SeenState } from '../../../../alerts/ownership/seen.ts';
 import type { Head } from '../../../../alerts/publishing/decision.ts';
 import { overrules } from '../../../../alerts/publishing/head-position.ts';
 import { nextPlace } from '../../../../alerts/publishing/place.ts';
-import { ownVersion, since } from '../../../../base/cluster-version.ts';
 import type { Millis } from '../../../../base/deadline.ts';
 import type { Placement } from '../events/alert-events.ts';
 import type { AlertState } from '../state/alert-state.ts';
@@ -12,26 +11,20 @@ import type { Evaluation } from '../state/evaluation.ts';
 export interface ClusterFacts {
   /** Whether there are other members. */
   readonly isClustered: boolean;
-  readonly version: number;
   /** `[alert] delay-per-member`. */
   readonly delayMs: Millis;
 }
 
 /** For a replay or a preview. */
-export const noCluster: ClusterFacts = { isClustered: false, version: ownVersion, delayMs: 0 };
+export const noCluster: ClusterFacts = { isClustered: false, delayMs: 0 };
 
 /** The place that follows from the node's own data: the evaluation's time, or just after the node's last place. */
-export function ownPlace(
-  { published }: AlertState,
-  evaluation: Evaluation,
-  { isClustered, version }: ClusterFacts,
-): bigint {
-  const { level, timeNs, eventNs, isSwapped, confirmedNs = null } = evaluation;
+export function ownPlace({ published }: AlertState, evaluation: Evaluation, { isClustered }: ClusterFacts): bigint {
+  const { level, timeNs, isSwapped, confirmedNs = null } = evaluation;
   if (confirmedNs !== null) return confirmedNs;
-  if (isClustered && version < since.places) return eventNs;
 
   const isSwappedLowering = isClustered && isSwapped && level < published.sent;
-  return nextPlace(timeNs, published.placeNs, isSwappedLowering, version);
+  return nextPlace(timeNs, published.placeNs, isSwappedLowering);
 }
 
 /** What `placeAgainstHead` needs of the comparison that `reconcile` has made. */

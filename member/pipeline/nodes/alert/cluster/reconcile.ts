@@ -19,7 +19,6 @@ import {
   isSuperseded,
   type Ranked,
 } from '../../../../alerts/publishing/head-position.ts';
-import { since } from '../../../../base/cluster-version.ts';
 import type { Millis } from '../../../../base/deadline.ts';
 import { zeroTimeNs } from '../../../../base/rfc3339.ts';
 import type { AlertTraits } from '../definition/node-traits.ts';
@@ -122,7 +121,7 @@ function isTwin({ level, published }: AlertState, evaluation: Evaluation, head: 
 
 function needsConfirmation(state: AlertState, evaluation: Evaluation, placeNs: bigint, facts: Facts): boolean {
   const { head, cluster } = facts;
-  const canAsk = facts.hasSharedTopic && cluster.isClustered && cluster.version >= since.places;
+  const canAsk = facts.hasSharedTopic && cluster.isClustered;
   if (!canAsk || evaluation.confirmedNs !== undefined) return false;
 
   return isBehindHead(state.position(), { level: evaluation.level, placeNs }, head === undefined ? null : ranked(head));
@@ -144,7 +143,7 @@ function locateHead(state: AlertState, evaluation: Evaluation, placeNs: bigint, 
   const computed = { level, placeNs, isSwapped, isAgain: evaluation.isAgain === true };
   const position = compareWithHead(state.position(), computed, ranked(head));
 
-  if (position === 'disputed' && cluster.version >= since.places) headWatch.noteDispute(nowMs);
+  if (position === 'disputed') headWatch.noteDispute(nowMs);
   else headWatch.endDispute();
 
   const headLevel = levelRank(head.level);

@@ -2,7 +2,6 @@
 import type { HandlerSpec } from '../../../../alerts/model/event.ts';
 import type { EventOrigin } from '../../../../alerts/model/register.ts';
 import { scriptTopicOf } from '../../../../alerts/model/script-topic.ts';
-import { since } from '../../../../base/cluster-version.ts';
 import { inlineTopicName } from '../../../../base/script-topic.ts';
 import { inlineSpecs } from '../../../../handlers/routes/inline-specs.ts';
 import type { PipelineEnvironment } from '../../../environment.ts';
@@ -19,11 +18,10 @@ export function alertNodesOf(
   node: AlertNode,
   environment: PipelineEnvironment,
 ): { readonly topics: NodeTopics; readonly handlers: readonly HandlerSpec[] } {
-  const { alerts, live, sharesHandler, taskId } = environment;
+  const { alerts, sharesHandler, taskId } = environment;
   const inlineTopic = inlineTopicOf(environment, node.name);
   const specs = inlineSpecs(node.handlers, alerts.globalHandlers(), inlineTopic);
-  const wanted = specs.filter(({ kind }) => sharesHandler?.(kind) === true);
-  const shared = (live?.cluster.version() ?? 0) >= since.scriptTopics ? wanted : [];
+  const shared = specs.filter(({ kind }) => sharesHandler?.(kind) === true);
   const scriptTopic = shared.length === 0 ? '' : scriptTopicOf(taskId, node.mark, shared);
   return {
     handlers: specs.map((spec) => (shared.includes(spec) ? { ...spec, scriptTopic } : spec)),
@@ -32,7 +30,6 @@ export function alertNodesOf(
       scriptTopic,
       topic: node.topic || scriptTopic,
       node: node.topic === '' && scriptTopic !== '' ? 0 : node.ordinal,
-      awaitsSharing: shared.length < wanted.length,
     },
   };
 }

@@ -3,10 +3,9 @@ import { DataClock } from './data-clock.ts';
 
 // The present is second 1,000, and the host's last point was dated 1,060. Each point is its date and its arrival in ms.
 test.each([
-  ['one point does not', 9, [[999, 1_000]], 1_060],
+  ['one point does not', [[999, 1_000]], 1_060],
   [
     'two late points in one write do not',
-    9,
     [
       [999, 1_000],
       [1_000, 1_000],
@@ -15,7 +14,6 @@ test.each([
   ],
   [
     'two late points around a fast one do not',
-    9,
     [
       [999, 1_000],
       [1_061, 1_500],
@@ -25,24 +23,14 @@ test.each([
   ],
   [
     'two points at their usual pace do',
-    9,
     [
       [999, 1_000],
       [1_000, 2_000],
     ],
     1_000,
   ],
-  [
-    'beside older members, even those do not',
-    8,
-    [
-      [999, 1_000],
-      [1_000, 2_000],
-    ],
-    1_060,
-  ],
-])("%s set a host's clock back", (_what, version, points, time) => {
-  const cluster = { version: () => version, wallNs: () => 1_000_000_000_000n };
+])("%s set a host's clock back", (_what, points, time) => {
+  const cluster = { wallNs: () => 1_000_000_000_000n };
   const clock = new DataClock();
   for (const [seconds, nowMs] of [[1_060, 0], ...points]) clock.hear(0, seconds, nowMs, cluster);
   expect(clock.time).toBe(time);

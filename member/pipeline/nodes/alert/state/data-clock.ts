@@ -6,7 +6,6 @@
  * Invariant: `time` goes back only after a wrong clock, in a long jump or from the future to the present (rule D16).
  */
 import { farSeconds, skewSeconds } from '../../../../alerts/publishing/place.ts';
-import { since } from '../../../../base/cluster-version.ts';
 import type { Millis } from '../../../../base/deadline.ts';
 import type { ClusterPort } from '../../../ports/live-task.ts';
 import { unknownLevel, type LevelRank } from '../definition/levels.ts';
@@ -159,7 +158,7 @@ export class DataClock {
   #noteJumpBack(seconds: number, pauseMs: Millis, cluster: ClusterPort | undefined): boolean {
     const jumpSeconds = this.#time - seconds;
     if (jumpSeconds >= farSeconds) return true;
-    if (jumpSeconds <= skewSeconds || cluster === undefined || cluster.version() < since.placesFromData) return false;
+    if (jumpSeconds <= skewSeconds || cluster === undefined) return false;
 
     const presentEnd = Number(cluster.wallNs()) / 1e9 + skewSeconds;
     const isBackInPresent = this.#time > presentEnd && seconds <= presentEnd;

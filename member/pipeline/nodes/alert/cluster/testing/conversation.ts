@@ -38,7 +38,6 @@ class Conversation {
     [/^gap$/, () => this.attached.noteGap()],
     [/^join$/, () => this.join()],
     [/^wait$/, () => undefined],
-    [/^given version (\d+)$/, (version) => (this.member.version = Number(version))],
     [/^given (alone|outdated|owed-points|hole|recent-gap)$/, (fact) => this.member.facts.add(fact)],
     [/^point (\S+) (\S+)(?: of (-?\d+)s)?$/, (host, fields, time) => this.write(host, fields, time)],
     [/^query (fails|returns) ?(\S*)$/, (outcome, value) => this.answerQuery(outcome, value)],
