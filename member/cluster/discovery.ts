@@ -12,6 +12,7 @@ import { founderCount, inFoundingOrder, memberToAdd, type Found } from './foundi
 import { atIp } from './host-port.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
 import type { HelloRequest } from './messages.ts';
+import { describeOlder } from './peer-health.ts';
 import { describeVersionMismatch, findVersionMismatch, isOlder, type VersionMismatch } from './versions.ts';
 
 /** One of the listed addresses. */
@@ -176,6 +177,20 @@ export class Discovery {
   }
 
   warnings(): readonly Warning[] {
+    return [...this.#searchWarnings(), ...this.#tooOldPeers()];
+  }
+
+  /** The members that this one would have joined, if they were not too old (rule D7). */
+  #tooOldPeers(): readonly Warning[] {
+    if (!this.#context.isSeeking) return [];
+
+    return this.#places.flatMap(({ address, found, mismatch }) => {
+      const isCandidate = found === 'clustered' || found === 'seeking';
+      return isCandidate && mismatch !== undefined && !isOlder(mismatch) ? describeOlder(address, mismatch) : [];
+    });
+  }
+
+  #searchWarnings(): readonly Warning[] {
     const { isInitialized, isSeeking, identity, options } = this.#context;
     const others = this.#places.filter(({ found }) => found !== 'self');
     if (others.length === 0) return [];
@@ -198,8 +213,8 @@ export class Discovery {
 
   /** Not empty if the cluster keeps this member out, because it is too old (rule D7). */
   versionMismatches(): readonly Warning[] {
-    return this.#places.flatMap(({ address, mismatch }) =>
-      this.#context.isSeeking && mismatch !== undefined && isOlder(mismatch)
+    return this.#places.flatMap(({ address, found, mismatch }) =>
+      this.#context.isSeeking && found === 'clustered' && mismatch !== undefined && isOlder(mismatch)
         ? warning(
             'too-old-to-join',
             [address],
@@ -226,13 +241,14 @@ export class Discovery {
     const hello = result.ok && result.value.kind === 'hello' ? result.value : undefined;
     if (hello === undefined) return { found: 'nothing', note: describeFailure(result), clusterId: undefined };
     if (hello.member === this.#context.self) return { found: 'self', note: '', clusterId: undefined };
+
+    const mismatch = findVersionMismatch(this.#context.options.versions, hello.versions) ?? undefined;
     if (hello.state === 'initialized') {
       const note = 'in a cluster, but has not added this member; see its log';
-      const mismatch = findVersionMismatch(this.#context.options.versions, hello.versions) ?? undefined;
       return { found: 'clustered', note, clusterId: hello.clusterId, mismatch };
     }
     return hello.isSeeking
-      ? { found: 'seeking', note: 'is looking too', clusterId: undefined, founders: hello.founders }
+      ? { found: 'seeking', note: 'is looking too', clusterId: undefined, founders: hello.founders, mismatch }
       : { found: 'apart', note: 'is not looking for a cluster', clusterId: undefined };
   }
 

@@ -193,8 +193,8 @@ function describeNewer(rpc: string, mismatch: VersionMismatch): Warning {
   return warning('too-old-for-peer', [rpc], `cannot work with the member at ${rpc}`, rest);
 }
 
-function describeOlder(rpc: string, mismatch: VersionMismatch): Warning {
-  const rest = `: ${describeVersionMismatch(mismatch)}. Alerts may arrive twice; upgrade or stop it`;
+export function describeOlder(rpc: string, mismatch: VersionMismatch): Warning {
+  const rest = `: ${describeVersionMismatch(mismatch)}. Until it is upgraded or stopped, alerts may arrive twice`;
   return warning('peer-too-old', [rpc], `the member at ${rpc} is too old, and is kept out`, rest);
 }
 

@@ -290,7 +290,7 @@ test("what a newcomer has removed on its own doesn't count in the cluster", asyn
 });
 
 test.skipIf(!isInHistory('fefd653a'))(
-  'after an upgrade from 0.4.0, each login opens exactly what it opened before',
+  'after an upgrade from 0.4.0, each password opens exactly what it opened before',
   { timeout: 2 * longMs },
   async () => {
     const old = await bundleRelease('fefd653a');
@@ -344,26 +344,16 @@ test.skipIf(!isInHistory('fefd653a'))(
 
     const files = () => all.map((one) => readFileSync(dataOf(one, 'users.json'), 'utf8'));
     const filesBefore = files();
-    for (const one of all) {
-      await one.stop();
-      one.program = members.program;
-      await one.start();
-      await allAlive(all);
-      expect(await opensNow(oldCookies)).toEqual(before);
-      expect(await opensNow(await logInAll())).toEqual(before);
-    }
-    const replaced = await onEach(logins, ([, , at], index) =>
-      until(async () => (await all[at].page({ cookie: oldCookies[index] })).cookie),
-    );
-    expect(await opensNow(replaced)).toEqual(before);
-    expect((await all[0].page({ cookie: replaced[0] })).cookie).toBe('');
+    await onEach(all, (one) => one.stop());
+    for (const one of all) one.program = members.program;
+    await onEach(all, (one) => one.start());
+    await allAlive(all);
+
+    // The cookies of that release hold the password.
+    expect(await opened(all, oldCookies[0])).toEqual([false, false, false]);
+    expect(await opensNow(await logInAll())).toEqual(before);
     expect(files()).toEqual(filesBefore);
     expect((await compared(all[0], 'different')).warnings.join()).toContain('some members only: eve');
-    await all[1].page({ cookie: replaced[0] }, { do: 'logout' });
-    await until(
-      () => opened(all, oldCookies[0]),
-      (opens) => !opens.includes(true),
-    );
   },
 );
 

@@ -7,12 +7,10 @@ import { json } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
 import { until } from '../../shell/testing/until.ts';
 import { belongingsOf } from '../belongings.ts';
-import { bundleRelease, isInHistory } from '../testing/released-member.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();
 const on = { KAPACITOR_CLUSTER_SHARE_SERVICES: 'true' };
-const releaseWithout = '3d9577d4';
 
 async function cluster(environments = [on, on], files = []) {
   const folders = await Promise.all(environments.map((_, at) => members.folder(files[at])));
@@ -137,30 +135,3 @@ test('with the option, even an empty member has something to protect from invita
   const config = { http: {}, cluster: { 'share-services': true } };
   expect(belongingsOf({ rows: () => [] }, config)).toBe('its [cluster] share-services is on');
 });
-
-test.skipIf(!isInHistory(releaseWithout))(
-  'beside a member of 0.8.0, saves stay local until it is upgraded',
-  async () => {
-    const release = await bundleRelease(releaseWithout);
-    onTestFinished(() => release.dispose());
-    const folders = [await members.folder(), await members.folder(), await members.folder()];
-    const [one, two, alone] = folders.map(({ api }) => api);
-    const old = await members.startProgram(release.program, folders[1]);
-    for (const folder of [folders[0], folders[2]]) await members.start(folder, [], on);
-    const rpc = `127.0.0.1:${folders[1].ports.rpc}`;
-    await setLogin(alone, 'alone');
-    expect((await alone.ask('POST', '/cluster/members', { rpc })).text).toContain("which 0.8.0 doesn't know");
-
-    await one.post('/cluster/members', { rpc });
-    await setLogin(one, 'one');
-    await setLogin(two, 'two');
-    await warns(one, 'saved services stay on this member, because another one runs 0.8.0');
-    await old.end('SIGTERM');
-    await members.start(folders[1], [], on);
-    for (const api of [one, two]) await warns(api, 'not shared with the other members yet: smtp');
-    expect(await readOption([one, two], 'smtp/', 'username')).toEqual(['one', 'two']);
-
-    await two.post('/config/smtp/', { set: {} });
-    await allHave([one, two], 'smtp/', 'username', ['two', 'two']);
-  },
-);

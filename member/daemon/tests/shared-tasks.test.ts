@@ -1,17 +1,15 @@
 /** Real members with `[cluster] share-tasks` (rule D46). Faults are tested in `sim/shared-tasks`, and by the oracle. */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { until } from '../../shell/testing/until.ts';
 import { belongingsOf } from '../belongings.ts';
-import { bundleRelease, isInHistory } from '../testing/released-member.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();
 const on = { KAPACITOR_CLUSTER_SHARE_TASKS: 'true' };
 const dbrps = [{ db: 'd', rp: 'r' }];
 const script = (version: number) => `stream|from()|eval(lambda: ${version}).as('version')|httpOut('o')`;
-const lastRelease = '47f7533c';
 
 async function cluster(environments = [on, on], prepare = async (_folder, _index) => undefined) {
   const folders = await Promise.all(environments.map(() => members.folder()));
@@ -227,31 +225,6 @@ test('with the option, even an empty member has something to protect from invita
   const config = (isOn: boolean) => ({ http: { 'auth-enabled': false }, cluster: { 'share-tasks': isOn } });
   const reasons = [true, false].map((isOn) => belongingsOf({ rows: () => [] }, config(isOn)));
   expect(reasons).toEqual(['its [cluster] share-tasks is on', null]);
-});
-
-test.skipIf(!isInHistory(lastRelease))('beside a member of 0.7.0, saves stay local until it is upgraded', async () => {
-  const release = await bundleRelease(lastRelease);
-  onTestFinished(() => release.dispose());
-  const folders = [await members.folder(), await members.folder(), await members.folder()];
-  const [one, two, alone] = folders.map(({ api }) => api);
-  const old = await members.startProgram(release.program, folders[1]);
-  for (const folder of [folders[0], folders[2]]) await members.start(folder, [], on);
-  const rpc = `127.0.0.1:${folders[1].ports.rpc}`;
-  await alone.define({ id: 'a', script: script(1) });
-  expect((await alone.ask('POST', '/cluster/members', { rpc })).text).toContain(
-    "share-tasks, which 0.7.0 doesn't know",
-  );
-
-  await one.post('/cluster/members', { rpc });
-  await one.define({ id: 'a', script: script(1) });
-  await two.define({ id: 'a', script: script(2) });
-  await warns(one, 'saved tasks stay on this member, because another one runs 0.7.0');
-  await old.end('SIGTERM');
-  await members.start(folders[1], [], on);
-  await warns(one, 'not shared with the other members yet: task/a');
-  expect([await stored(one, 'a'), await stored(two, 'a')]).toEqual(['1', '2']);
-  await two.patch('/tasks/a', {});
-  await allHave([one, two], 'a', '2');
 });
 
 test("a change that only waits for an absent member leaves no script's topic without an owner", async () => {

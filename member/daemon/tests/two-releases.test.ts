@@ -12,11 +12,8 @@ import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();
 const releases = [
-  { commit: '91995241', release: '0.3.0' },
-  { commit: 'fefd653a', release: '0.4.0' },
-  { commit: 'a60940b5', release: '0.5.0' },
-  { commit: '0f9aebe2', release: '0.6.0' },
-  { commit: '47f7533c', release: '0.7.0' },
+  { commit: 'f8fa8d6c', release: '0.10.0' },
+  { commit: 'a2607310', release: '0.11.0' },
 ];
 /** A handler may wait for 30 s before it tries again. */
 const patienceMs = 120_000;

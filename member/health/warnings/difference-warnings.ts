@@ -46,14 +46,6 @@ export const differenceWarningKinds = {
     remedy: 'If it was the right one, save it again. Moving the file away ends the warning.',
     listsSubjects: true,
   },
-  'sharing-waits': {
-    meaning: 'This member has share-tasks, but another one is too old for it.',
-    id: () => 'saved tasks stay on this member, because another one is too old for [cluster] share-tasks',
-    impact: 'none',
-    effect: 'A save reaches only the member that takes it.',
-    remedy: 'Upgrade or remove that member. Until then, save each task on every member.',
-    scope: 'cluster',
-  },
   'tasks-changed-here': {
     meaning:
       'This member lacks a shared task or template, or has another version or status, and no [load] file covers it.',
@@ -96,14 +88,6 @@ export const differenceWarningKinds = {
     remedy: 'If they were right, save them again. Deleting the file ends the warning.',
     listsSubjects: true,
   },
-  'service-sharing-waits': {
-    meaning: 'This member has share-services, but another one is too old for it.',
-    id: () => 'saved services stay on this member, because another one is too old for [cluster] share-services',
-    impact: 'none',
-    effect: 'A save reaches only the member that takes it.',
-    remedy: 'Upgrade or remove that member. Until then, save each service on every member.',
-    scope: 'cluster',
-  },
   'services-differ': {
     meaning: "A topic's owners have different settings for a service.",
     id: (option) => option,
@@ -118,14 +102,6 @@ export const differenceWarningKinds = {
     impact: 'risks',
     effect: 'They may disagree about alerts.',
     remedy: 'Copy the same files to each member, and reload them.',
-    ...compared,
-  },
-  'old-owner-loses-alerts': {
-    meaning: "A member of an earlier release can't run a handler.",
-    id: (loss) => loss,
-    impact: 'risks',
-    effect: 'That member drops these alerts.',
-    remedy: 'Upgrade it, or do what the warning says.',
     ...compared,
   },
   'logins-differ': {

@@ -22,7 +22,6 @@ const sentences: readonly (readonly [WarningCode, RegExp])[] = [
   ['logins-differ', /members differ in who/],
   ['settings-differ', /members differ in/],
   ['services-differ', /^owners differ in/],
-  ['old-owner-loses-alerts', /can lose the alerts/],
   ['handler-unusable', /can't send, because/],
   ['no-owner', /because no owner of/],
   ['influxdb-unreachable', /can't be reached, so tasks/],

@@ -9,7 +9,7 @@ const setupOf = (...ids) => ({ tasks: ids.map((id) => ({ id, digest: 'plain', me
 /** Members with a common clock. A call takes one step of two seconds each way, unless it `isQuick`. */
 function cluster(setups, { isQuick = false } = {}) {
   const members = Object.keys(setups).map((id) => ({
-    record: { id, api: id, versions: { rpc: { max: setups[id] === null ? 3 : 4 } } },
+    record: { id, api: id },
     seen: { status: 'alive' },
   }));
   const world = { setups, members, watches: {}, calls: [], answers: [], observed: [], nowMs: 0, due: new Set() };
@@ -53,7 +53,7 @@ function cluster(setups, { isQuick = false } = {}) {
       }
     }
   };
-  for (const id of Object.keys(setups).filter((one) => setups[one] !== null)) {
+  for (const id of Object.keys(setups)) {
     create(id);
     start(id);
   }
@@ -119,12 +119,6 @@ test('says unknown while it waits for an answer, and warns without it after one 
   expect(watches.a.comparison().result).toBe('unknown');
   pass(2_000);
   expect(watches.a.comparison().result).toBe('different');
-});
-
-test('says unknown about an older release, and never calls it', () => {
-  const { watches, calls } = cluster({ a: setupOf('t'), old: null });
-  const unknown = [{ id: 'old', api: 'old', code: 'older-release', reason: 'it runs an older release' }];
-  expect([watches.a.comparison(), calls]).toEqual([{ result: 'unknown', differences: [], unknown }, []]);
 });
 
 test("another member's restart neither ends a lasting warning nor raises one", () => {
