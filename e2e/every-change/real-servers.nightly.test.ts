@@ -1,4 +1,4 @@
-/** The app's engine changes a firing rule on real members of earlier releases, and on an original. */
+/** The app's engine changes a firing rule on a real member of an earlier release, and on an original. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
@@ -15,8 +15,7 @@ import { changes, ruleHandlerOf, taskOf } from './rules.ts';
 
 const original = process.env['ORIGINAL_KAPACITORD'] ?? '';
 const servers = [
-  { name: '0.9.0', commit: '11005c42' },
-  { name: '0.3.0', commit: '91995241' },
+  { name: '0.10.0', commit: 'f8fa8d6c' },
   { name: 'an original', commit: null },
 ];
 

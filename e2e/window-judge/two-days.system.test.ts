@@ -112,9 +112,9 @@ test('a rule is cut behind a publish handler, across a restart, and a later depl
   await pass(2, 'cpu v=0');
   await crashFor(1);
   await pass(1, 'cpu v=0');
-  cluster.member(0).status.accept({ 'cut-within-ms': 30_000 });
+  cluster.member(0).status.accept({ tasks: ['another'] });
   expect(states()).toEqual(['cut']);
-  cluster.member(0).status.accept({ 'cut-within-ms': 600_000 });
+  cluster.member(0).status.accept({ tasks: ['cpu'] });
   expect(states()).toEqual(['unwired']);
 });
 

@@ -72,14 +72,17 @@ async function tellMembers({ reached, away }: OpenedCluster, tasks: string[], ou
       continue;
     }
 
-    // An older member can't be told.
+    // An original can't be told.
     const lackedTasks = answer.value;
     if (lackedTasks === null) continue;
     members.push(name);
     unknown = unknown.filter((id) => lackedTasks.includes(id));
   }
   if (members.length === 0)
-    return refuse(left.join('\n') || 'only members of 0.7.0 or later remember what their tasks used to have', output);
+    return refuse(
+      left.join('\n') || 'only current members of Kapacitor Lab remember what their tasks used to have',
+      output,
+    );
 
   const existing = tasks.filter((id) => !unknown.includes(id));
   output.event({ event: 'intended', tasks: existing, unknown, members, left });

@@ -74,7 +74,7 @@ export class Surveys {
     await this.#readAll();
 
     const servers = this.#updateServers();
-    if (!servers.some(([name, server]) => this.#needsSecondLook(name, server))) return;
+    if (!servers.some(([, server]) => this.#needsSecondLook(server))) return;
 
     await wait(secondLookMs);
     await this.#readAll();
@@ -107,8 +107,7 @@ export class Surveys {
     for (const [name, server] of this.#updateServers()) this.#show(name, server);
   }
 
-  #needsSecondLook(name: string, server: SurveyedServer): boolean {
-    if (this.#serverFacts(name).report?.tasks) return false;
+  #needsSecondLook(server: SurveyedServer): boolean {
     return server.surveyor.hasErrors || server.subscriptions.hasErrors || mayLackSubscription(server);
   }
 
@@ -218,8 +217,7 @@ export class Surveys {
 
   #serverFacts(name: string): ServerFacts {
     const { store, cluster } = this.#options;
-    const report = cluster.isForeign(name) ? null : (memberState(this.#options, name)?.report ?? null);
-    return { report, topics: store.state.topics.map(({ topic }) => topic) };
+    return { isOriginal: cluster.isForeign(name), topics: store.state.topics.map(({ topic }) => topic) };
   }
 
   /** A survey needs the size and the date of each response, so it takes them from the endpoint and checks them itself. */
@@ -262,7 +260,7 @@ function withRetries(ask: SurveyReader): SurveyReader {
   };
 }
 
-const judgesItself = ({ report }: LabMember): boolean => report?.tasks?.states !== undefined;
+const judgesItself = ({ report }: LabMember): boolean => Boolean(report?.tasks);
 
 function subscriberOf({ surveyor, influx }: SurveyedServer): Subscriber {
   const { figures } = surveyor;

@@ -58,7 +58,7 @@ export const labMember = z.object({
   clusterState: z.enum(['uninitialized', 'initialized']).nullable(),
   clusterId: z.string().nullable(),
   views: z.array(memberView),
-  /** The release of each member by its name, as this one lists them. Members before 0.5.0 list none. */
+  /** The release of each member by its name, as this one lists them. */
   releases: z.record(z.string(), z.string()).exactOptional(),
   /** The name of each member, by the `host:port` of its API and of its RPC service, as this one lists them. */
   namesByAddress: z.record(z.string(), z.string()).exactOptional(),

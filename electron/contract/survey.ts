@@ -1,4 +1,4 @@
-/** What the app has found out about a server that doesn't judge its own tasks: an original, or a member before 0.7.0. */
+/** What the app has found out about a server that doesn't judge its own tasks: an original, or a member before 0.10.0. */
 import { z } from 'zod';
 import { taskFindings } from '../../member/api/task-health.ts';
 import { shownReport } from './verdict/report.ts';

@@ -4,7 +4,6 @@ import { getCluster, type ClusterBody } from '../../member/api/routes/cluster.ts
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isWarningCode, warningKinds } from '../../member/health/warnings/warnings.ts';
 import type { Programs } from '../system/programs.ts';
-import { toShownReport } from '../watch/member-reports.ts';
 import { withLeftOverTasks } from './checks/left-over-tasks.ts';
 import {
   checkRollout,
@@ -143,11 +142,12 @@ const aboutHandlers: readonly string[] = [
 const isPassing = (code: string): boolean =>
   code === 'data-overdue' || (isWarningCode(code) && warningKinds[code].isQuiet === true);
 
-function warningLines(cluster: Pick<ClusterBody, 'warnings' | 'report'>): readonly string[] {
-  const { warnings } = toShownReport(cluster, null, 0);
-  return warnings
+function warningLines({ report }: Pick<ClusterBody, 'report'>): readonly string[] {
+  return (report?.warnings ?? [])
     .filter(({ code }) => !aboutUnlikeTasks.includes(code) && !isPassing(code))
-    .map(({ code, summary, detail }) => cleanText(detail === '' || aboutHandlers.includes(code) ? summary : detail));
+    .map(({ code, summary, detail = '' }) =>
+      cleanText(detail === '' || aboutHandlers.includes(code) ? summary : detail),
+    );
 }
 
 /** Fetches what the members warn of by themselves. Originals have no warnings. */
@@ -156,7 +156,7 @@ export async function fetchMemberWarnings(reached: readonly ReachedMember[]): Pr
   const unchecked: string[] = [];
 
   for (const { name, api } of reached) {
-    const cluster = await api.send(getCluster(['warnings', 'report']));
+    const cluster = await api.send(getCluster(['report']));
 
     if (cluster.ok) {
       for (const text of warningLines(cluster.value))

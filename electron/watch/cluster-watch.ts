@@ -44,8 +44,6 @@ const alertsEveryMs = 200;
 const sampleMs = 5_000;
 /** A member whose requests have failed for this long no longer counts as answering. */
 const silentMs = 6_000;
-/** How often a member before 0.6.0 is asked whether it is ready. */
-const readyEveryMs = 10_000;
 const overdueMs = 3_000;
 /**
  * Throttles updates during a flood of alerts. Once an update contains at least `flood.alerts` alerts, the next one is
@@ -108,7 +106,6 @@ interface WatchedMember {
   answeredAt: number;
   readTimer: NodeJS.Timeout | null;
   reading: Promise<void> | null;
-  readiness?: { readonly isReady: boolean | null; readonly at: number };
 }
 
 /** Keeps the state store up to date with what the opened members report. */
@@ -301,7 +298,6 @@ export class ClusterWatch {
   private async fetchView(watched: WatchedMember): Promise<void> {
     const { name } = watched;
     const view = await watched.endpoint.api.send(getClusterView, quickRead);
-    if (view.ok && view.value.report === undefined) await this.refreshReadiness(watched);
 
     const isClosed = this.watched.get(name) !== watched;
     if (isClosed) return;
@@ -310,8 +306,7 @@ export class ClusterWatch {
     if (view.ok && shown !== undefined) {
       watched.answeredAt = Date.now();
       const trueTime = (at: number): number => this.options.trueTime?.(name, at) ?? at;
-      const reported = { ...view.value, isReady: watched.readiness?.isReady ?? null };
-      const value = withClusterView(shown, reported, nameOf(this.options), Date.now(), trueTime);
+      const value = withClusterView(shown, view.value, nameOf(this.options), Date.now(), trueTime);
       this.options.store.changeRoutinely({ part: 'member', value });
     } else if (Date.now() - watched.answeredAt > silentMs) {
       this.dropReport(name);
@@ -319,14 +314,6 @@ export class ClusterWatch {
 
     this.options.onView?.(name, view);
     if (view.ok && !this.isRemote) await this.noteCandidates(name, view.value);
-  }
-
-  /** Asks a member before 0.6.0 whether it is ready, if that is due. Later ones say so in their report. */
-  private async refreshReadiness(watched: WatchedMember): Promise<void> {
-    if (Date.now() - (watched.readiness?.at ?? 0) < readyEveryMs) return;
-
-    const readiness = await watched.endpoint.fetchReadiness();
-    watched.readiness = { isReady: readiness.ok ? readiness.value : null, at: Date.now() };
   }
 
   /**

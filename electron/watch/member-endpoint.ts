@@ -3,7 +3,7 @@ import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { ApiClient } from '../../member/api/client.ts';
 import { basePath, clusterPath, pingPath, previewPath } from '../../member/api/paths.ts';
 import { withQuery } from '../../member/api/routes/route.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import type { Result } from '../../member/base/result.ts';
 import { pollingClient } from './api-transport.ts';
 import { httpCall, jsonOf, openRequest, type Access, type HttpAnswer, type HttpCall } from './http-call.ts';
 
@@ -32,15 +32,6 @@ export class MemberEndpoint {
   async isServing(): Promise<boolean> {
     const answer = await this.request(pingPath, { timeoutMs: 1_000 });
     return answer.ok && answer.value.status === 204;
-  }
-
-  /** Asks `/ready`, which answers by its status. */
-  async fetchReadiness(): Promise<Result<boolean, string>> {
-    const answer = await httpCall(`${this.#url}/ready`, { ...this.#access, timeoutMs: 2_000 });
-    if (!answer.ok) return answer;
-
-    const { status } = answer.value;
-    return status === 200 || status === 503 ? ok(status === 200) : err(`HTTP status ${status}`);
   }
 
   /** Writes points in line protocol. */

@@ -1,18 +1,22 @@
 import { expect, test } from 'vitest';
 import { toShownReport } from './member-reports.ts';
 
-test('reads the sentences of 0.5.0, and takes one that it does not know for a risk', () => {
-  const warnings = [
-    'handler "pager" of topic "infra" has given up on 2 events; last error: s3cr3t',
-    'the HTTPS certificate expires soon: it is valid until May',
-    'something new has happened',
+const tasks = { running: 1, fed: 1, heard: 1, states: { working: 1 } };
+const report = { 'uptime-ms': 5, ready: true, 'last-point-ms': 1, tasks, warnings: [], 'unlisted-warnings': 0 };
+
+test.for([
+  ['0.9.0', null],
+  ['0.10.0', tasks],
+  ['1.0.0', tasks],
+])('a report counts only from 0.10.0 on: %s', ([release, shown]) => {
+  const members = [
+    { id: 'other', release: '0.5.0' },
+    { id: 'self', release },
   ];
-  const report = toShownReport({ warnings, isReady: false }, null, 0);
-  expect([report.tasks, report.startedAt]).toEqual([null, null]);
-  expect(report.warnings.map(({ impact, summary }) => `${impact}: ${summary}`)).toEqual([
-    'stops: handler "pager" of topic "infra" has given up on 2 events',
-    'none: the HTTPS certificate expires soon',
-    'risks: something new has happened',
-    'risks: this member is not ready yet',
-  ]);
+  expect(toShownReport({ 'member-id': 'self', members, report }, null, 10).tasks).toEqual(shown);
+});
+
+test('a member that gives no report proves nothing', () => {
+  const shown = toShownReport({ 'member-id': 'self', members: [{ id: 'self' }] }, null, 10);
+  expect(shown).toMatchObject({ tasks: null, isReady: null, warnings: [] });
 });

@@ -1,27 +1,34 @@
 /** Turns what a member says about itself into the report that the page gets. Has no side effects. */
+import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import type { MemberReport, WarningRecord } from '../../member/api/member-report.ts';
-import { codeOfSentence } from '../../member/health/warnings/older-warnings.ts';
-import { warningKinds, type WarningCode } from '../../member/health/warnings/warnings.ts';
+import { isTooOld } from '../../member/base/cluster-version.ts';
 import type { ReportedWarning, ShownReport } from '../contract/verdict/report.ts';
 
-/** What a member has said about itself. */
-export interface SelfReport {
+/** A member's answer to `GET /cluster`. */
+export interface SelfReport extends Pick<ClusterView, 'member-id' | 'members'> {
   readonly report?: MemberReport | undefined;
-  /** A member before 0.6.0 has only these sentences, and its answer to `/ready`. */
-  readonly warnings?: readonly string[] | undefined;
-  readonly isReady?: boolean | null;
 }
+
+/** For a server that lists its cluster's members, but whose tasks the app must survey. */
+const emptyReport: ShownReport = {
+  startedAt: null,
+  isReady: null,
+  lastPointAt: null,
+  cpu: null,
+  memoryBytes: null,
+  tasks: null,
+  warnings: [],
+  unlisted: 0,
+};
 
 /** An age gives another time with each answer, by as much as the answer took. Such a time stays as it was. */
 const jitterMs = 2_500;
 
 /** Converts a member's report, and turns its ages into times. `before` is the member's previous report. */
-export function toShownReport(
-  { report, warnings = [], isReady = null }: SelfReport,
-  before: ShownReport | null,
-  now: number,
-): ShownReport {
-  if (report === undefined) return olderReport(warnings, isReady);
+export function toShownReport(view: SelfReport, before: ShownReport | null, now: number): ShownReport {
+  const { report } = view;
+  const release = view.members.find(({ id }) => id === view['member-id'])?.release;
+  if (report === undefined || (release !== undefined && isTooOld(release))) return emptyReport;
 
   return {
     startedAt: steadyTime(now - report['uptime-ms'], before?.startedAt),
@@ -43,23 +50,6 @@ function steadyTime(time: number, previous: number | null = null): number {
   return previous !== null && Math.abs(time - previous) < jitterMs ? previous : time;
 }
 
-/** The report of a member before 0.6.0. */
-function olderReport(sentences: readonly string[], isReady: boolean | null): ShownReport {
-  const warnings = sentences.map(parseSentence);
-  if (isReady === false) warnings.push(olderWarning('not-ready', 'this member is not ready yet', ''));
-
-  return {
-    startedAt: null,
-    isReady,
-    lastPointAt: null,
-    cpu: null,
-    memoryBytes: null,
-    tasks: null,
-    warnings,
-    unlisted: 0,
-  };
-}
-
 /** Converts a warning from the API's form to the page's. */
 export function reportedWarning(record: WarningRecord, since: number | null): ReportedWarning {
   const { code, subjects, summary, detail = '', impact, effect, remedy, facts, 'explained-by': explainedBy } = record;
@@ -77,16 +67,4 @@ export function reportedWarning(record: WarningRecord, since: number | null): Re
     ...(facts && { facts }),
     ...(explainedBy && { explainedBy }),
   };
-}
-
-function parseSentence(text: string): ReportedWarning {
-  const summary = text.replace(/(: |; | \().*/s, '');
-  const warning = olderWarning(codeOfSentence(text), summary, text);
-  // Such a member doesn't say whether the alert has been sent again since.
-  return warning.code === 'handler-gave-up' ? { ...warning, impact: 'stops' } : warning;
-}
-
-function olderWarning(code: WarningCode | undefined, summary: string, detail: string): ReportedWarning {
-  const { impact = 'risks', effect = '', remedy = '' } = code === undefined ? {} : warningKinds[code];
-  return { code: code ?? 'other', subjects: [], hasMore: false, summary, detail, since: null, impact, effect, remedy };
 }

@@ -9,9 +9,9 @@ export interface ClusterMemberView {
   readonly rpc: string;
   readonly api: string;
   readonly roles: readonly string[];
-  /** The release that the listed member runs, such as `0.5.0`. Missing if the answering member is older than that. */
+  /** The release that the listed member runs, such as `0.5.0`. */
   readonly release?: string | undefined;
-  /** False until a newcomer has the topics' states, and while a member is being removed. Missing before 0.8.0. */
+  /** False until a newcomer has the topics' states, and while a member is being removed. */
   readonly 'may-own'?: boolean | undefined;
   readonly status: MemberStatus;
   readonly incarnation: number;

@@ -12,7 +12,7 @@ export const memberDuties = z.object({
       fed: z.boolean(),
       /** A checksum for each group whose data has been arriving, such as a host. Empty for the member's own statistics. */
       groups: z.array(z.number()),
-      /** While the task is warming up: when that ends at the latest, in ms since 1970. Members before 0.9.0 don't say. */
+      /** While the task is warming up: when that ends at the latest, in ms since 1970. */
       'warm-at-ms': z.number().nullish(),
       /** Whether another member can copy all the state that the task needs from this one. */
       'gives-copy': z.boolean().optional(),

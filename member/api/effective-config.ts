@@ -6,9 +6,9 @@ export const effectiveConfig = z.object({
   /** By path, such as `alert.redundancy`, and as written in TOML. Secrets are replaced. */
   options: z.record(z.string(), z.string()),
   'intended-differences': z.array(z.string()).readonly(),
-  /** The options of each entry that were set through the API. A member before 0.7.0 doesn't say. */
+  /** The options of each entry that were set through the API. */
   overrides: z.array(z.object({ section: z.string(), name: z.string(), options: z.array(z.string()) })).exactOptional(),
-  /** The sections in which a save on this member reaches the others in its cluster. A member before 0.9.0 doesn't say. */
+  /** The sections in which a save on this member reaches the others in its cluster. */
   'shared-services': z.object({ 'cluster-id': z.string(), sections: z.array(z.string()).readonly() }).exactOptional(),
 });
 

@@ -43,7 +43,7 @@ const memberChange = z.object({
   shared: z.boolean().exactOptional(),
 });
 
-/** `more` says that older ones were left out. Changes have their own list, because 0.6.0 refuses a new kind of event. */
+/** `more` says that older ones were left out. */
 export const memberEvents = z.object({
   events: z.array(memberEvent),
   more: z.boolean(),

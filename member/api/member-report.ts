@@ -39,7 +39,7 @@ export const memberReport = z.object({
     running: z.number(),
     fed: z.number(),
     heard: z.number(),
-    /** How many tasks are in each state. A member before 0.7.0 doesn't judge its tasks. */
+    /** How many tasks are in each state. A film of a release before 0.7.0 lacks it. */
     states: z.record(z.string(), z.number()).exactOptional(),
     /** The first hundred of the running tasks whose alerts go to no handler. */
     unwired: z.array(z.string()).exactOptional(),

@@ -69,7 +69,6 @@ const groupOutlook = z.object({
 
 export const acknowledgementList = z.object({
   acknowledgements: z.array(z.object({ id: z.string() })),
-  /** Members before 0.5.0 don't say. */
   groups: z.array(groupOutlook).optional(),
 });
 

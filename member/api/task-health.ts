@@ -9,7 +9,7 @@ export const taskFindings = z.array(
     cause: z.string(),
     text: z.string(),
     error: z.string().exactOptional(),
-    /** A topic that needs a handler. A member before 0.8.0 doesn't say. */
+    /** A topic that needs a handler. */
     topic: z.string().exactOptional(),
   }),
 );
@@ -20,13 +20,11 @@ export const reportedReceiver = z.object({ topic: z.string(), handler: z.string(
 export const intention = z.strictObject({
   /** The data or the receivers that these tasks lack at present are meant to be missing. */
   tasks: z.array(z.string()).exactOptional(),
-  /** What a plan leaves of these tasks' receivers. A member before 0.8.0 refuses this field. */
+  /** What a plan leaves of these tasks' receivers. */
   losses: z
     .array(z.object({ task: z.string(), left: z.object({ key: z.string(), role: z.enum(roles), count: z.number() }) }))
     .readonly()
     .exactOptional(),
-  /** The receivers that any task has lost within this time are meant to be missing. Only `apply` of 0.7.0 sends it. */
-  'cut-within-ms': z.number().nonnegative().exactOptional(),
 });
 
 /** `unknown` has the tasks that this member lacks. */

@@ -1,5 +1,5 @@
 /**
- * The one reader of errors that reach us only as words. An original and an older member send no code, and our members
+ * The one reader of errors that reach us only as words. An original sends no code, and our members
  * keep the original's words in their API, in the stored error of a task, and for scripts and templates.
  * Wherever both ends are ours, pass a code instead.
  */
@@ -12,7 +12,6 @@ const patterns = {
   'login-refused': /privilege|auth(?:oriz|enticat)|credentials|forbidden|\b40[13]\b/i,
   'wrong-clock': /the clock of this member is/,
   'unknown-handler': /unknown handler/,
-  'older-release': /older release/,
   'port-taken': /EADDRINUSE|address already in use/i,
   'out-of-memory': new RegExp(stoppedForMemory),
   /** Has the HTTP status. */

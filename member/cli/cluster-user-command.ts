@@ -4,8 +4,7 @@ import { basePath, clusterPath } from '../api/paths.ts';
 import type { ClusterBody } from '../api/routes/cluster.ts';
 import { option } from '../base/command-help.ts';
 import { grouped } from '../base/grouped.ts';
-import { ownOf } from '../base/own-members.ts';
-import { knownPermissions, permissionWords, type User } from '../shell/users/permissions.ts';
+import { permissionWords, type User } from '../shell/users/permissions.ts';
 import { refuse, type Call, type Connection, type Reply } from './client/connection.ts';
 import type { Command, CommandContext } from './client/context.ts';
 import { badArguments, exit, failed, Failure } from './client/failure.ts';
@@ -113,15 +112,9 @@ async function listUsers({ context, members }: Job): Promise<void> {
   if (problems.size > 0) throw failed(`these members have not listed their users: ${reasonsOf(problems)}`);
 }
 
-/** A member before 0.6.0 has only the API's words, which leave out the permissions for single databases. */
-function grantedTo({ granted, permissions }: JsonObject): string {
-  const names = [granted ?? permissions ?? []]
-    .flat()
-    .map(String)
-    .flatMap((word): readonly string[] =>
-      word === 'all' ? knownPermissions : [ownOf<string>(permissionWords, word) ?? word],
-    );
-  return names.sort().join() || '(none)';
+function grantedTo({ granted }: JsonObject): string {
+  if (!Array.isArray(granted)) return '(unknown)';
+  return granted.map(String).sort().join() || '(none)';
 }
 
 async function add(job: Job, granted: object, list: string | undefined): Promise<void> {
@@ -171,9 +164,7 @@ async function remove(job: Job): Promise<void> {
   const { name, path } = job;
   const { problems, answers } = await spread(job, { method: 'DELETE', path, query: { members: 'all' } });
   const isShared = answers.some((answer) => 'confirmed' in answer);
-  const remedy = isShared
-    ? `They remove ${name} as soon as they have contact, if they run 0.5.0 or later.`
-    : 'Repeat the command when they can.';
+  const remedy = isShared ? `They remove ${name} as soon as they have contact.` : 'Repeat the command when they can.';
   if (answers.some((answer) => (answer['was-user'] ?? answer['was-known']) !== false))
     return report(job, `Removed ${name}`, problems, remedy);
   const isRepeated = answers.some((answer) => answer['was-known'] === true);
@@ -196,7 +187,7 @@ async function logOut(job: Job): Promise<void> {
   // It is no failure, because a script may log somebody out after removing them.
   if (problems.size === 0 && answers.every((answer) => answer['was-user'] === false))
     return warn(`no member has a user ${name}, so no present user was logged out; ${seeList}`);
-  report(job, `Logged ${name} out`, problems, 'They follow as soon as they have contact, if they run 0.5.0 or later.');
+  report(job, `Logged ${name} out`, problems, 'They follow as soon as they have contact.');
 }
 
 const hasSignOn = (answers: readonly JsonObject[]): boolean => answers.some((answer) => answer['has-sign-on'] === true);

@@ -118,7 +118,6 @@ export function memberList(
     ...textsOf(member, 'id', 'gossip', 'rpc', 'api'),
     Array.isArray(member['roles']) ? member['roles'].join(',') : '',
     textOf(member, 'status'),
-    // A member before 0.5.0 doesn't say.
     ...(hasReleases ? [textOf(member, 'release') || 'unknown'] : []),
     ...(hasNames ? [nameOf(member)] : []),
   ]);

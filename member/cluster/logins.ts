@@ -40,7 +40,6 @@ export type UserHash = { readonly name: string; readonly hash: string };
 
 export interface OfferedUsers {
   readonly logins: Logins;
-  /** Members before 0.6.0 give none. */
   readonly hashes: readonly UserHash[];
 }
 

@@ -25,7 +25,7 @@ export interface HelloReply {
   readonly kind: 'hello';
   readonly member: MemberId;
   readonly rpc: string;
-  /** How long the member has been running, or 0 if it runs an earlier version that does not report its uptime. */
+  /** How long the member has been running. */
   readonly upMs: number;
   readonly clusterId: ClusterId;
   readonly state: ClusterState;

@@ -1,4 +1,4 @@
-/** Tells the controls what a connection's login may not do. Originals and members before 0.4.0 don't say. */
+/** Tells the controls what a connection's login may not do. Originals don't say. */
 import { useMemo, type ReactElement, type ReactNode } from 'react';
 import { getLogin } from '../../member/api/routes/server.ts';
 import { useAnswering, useLive } from '../shared/api/use-live.ts';

@@ -56,10 +56,6 @@ export function witnessWarnings({ report, survey }: Witness): readonly ReportedW
   const reported = report?.warnings ?? [];
   const surveyed = survey?.warnings ?? [];
 
-  const additional = surveyed.filter(({ code, impact }) => {
-    // A member of 0.6.0 knows better than a survey which tasks get data.
-    if (report?.tasks && impact === 'none') return false;
-    return !reported.some((warning) => warning.code === code);
-  });
+  const additional = surveyed.filter(({ code }) => !reported.some((warning) => warning.code === code));
   return [...reported, ...additional];
 }

@@ -109,7 +109,7 @@ export function outlookOf(member: string, cluster: Cluster, allDuties: AllDuties
   if (duties === undefined || unread.length > 0) {
     const reason =
       server?.process === 'running'
-        ? `The duties of ${inList(unread)} could not be read. That takes members of 0.6.0 or later, and a login with KapacitorRead.`
+        ? `The duties of ${inList(unread)} could not be read. That takes members of Kapacitor Lab, and a login with KapacitorRead.`
         : `${member} ${awayWords(server)}, so it is unknown what only it has done.`;
     return { member, answer: 'unknown', takeovers: [], losses: [], doubts: [reason], unchanged: [], tests: [] };
   }

@@ -69,7 +69,7 @@ function awaitedOwners({ code, subjects }: Problem, topics: Topics): readonly st
   return [];
 }
 
-/** Originals and members up to 0.8.0 don't say which InfluxDB a task uses. Only their words tell a query from a point. */
+/** A survey doesn't say which InfluxDB a task uses. Only its words tell a query from a point. */
 function assumedCauses({ code, text }: Problem): readonly CauseName[] {
   if (code === 'task-failing' && !text.includes('every query')) return [];
   if (code === 'output-lost' && !text.includes('every write')) return [];

@@ -1,4 +1,5 @@
 /** That nobody warns is not enough for green. Some rule must get data from outside, and reach a handler. */
+import { bridgeRelease } from '../../../member/base/cluster-version.ts';
 import { isErrorOf } from '../../../member/base/error-words.ts';
 import type { Witness } from './evidence.ts';
 import { inList, isTrouble, problem, withVerb, type Problem, type Weight } from './problem.ts';
@@ -74,7 +75,7 @@ function missingReportProblem(servers: readonly Witness[], isAllWell: boolean): 
 
   const remedy = servers.every(({ survey }) => survey?.isOriginal)
     ? 'To check a receiver, send it a test message from Configuration.'
-    : 'That takes members of 0.6.0 or later.';
+    : `If a member runs a release before 0.10.0, upgrade to ${bridgeRelease} first.`;
   return problem('no-report', 'unknown', text, { members, remedy });
 }
 

@@ -1,4 +1,4 @@
-/** What a member has reported about itself. Times are by this computer's clock. Null is what a member before 0.6.0 doesn't say. */
+/** What a member has reported about itself. Times are by this computer's clock. Null is what a surveyed server doesn't say. */
 import { z } from 'zod';
 import { memberReport, warningRecord } from '../../../member/api/member-report.ts';
 import { impacts } from '../../../member/health/warnings/warning-kind.ts';

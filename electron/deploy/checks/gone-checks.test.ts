@@ -15,6 +15,7 @@ const [asking, plain] = ['', '// '].map((start) => ({
 
 test.each([
   ['an original', undefined, [asking]],
+  ['members that are too old', { members: [{ release: '0.9.0' }] }, [asking]],
   ['our members', { members: [{ release: '0.10.0' }] }, []],
 ])('a plan for %s says whether gone series stay open', async (_, view, noted) => {
   const checks = await checkGoneSeries([asking, plain], [{ api: stubClient(() => view ?? 404) }], new Outlines());

@@ -14,7 +14,6 @@ async function check(handler: object, answer: object | number, section: object |
 
 test.each([
   ['a member that hides its configuration', { problem: null, gaps: { to: 'is empty' } }, 403],
-  ['a member of 0.8.0', { problem: null }, emptyMail],
   ['an original', 404, emptyMail],
 ])('mail without a recipient on %s is a warning from version 6 on', async (_server, answer, section) => {
   expect(await check({ kind: 'smtp' }, answer, section, 5)).toEqual([[text, false]]);
@@ -23,6 +22,5 @@ test.each([
 
 test('a lab, a hidden configuration and an unset variable give no finding', async () => {
   expect(await check({ kind: 'smtp' }, { problem: null, gaps: null }, emptyMail)).toEqual([]);
-  expect(await check({ kind: 'smtp' }, { problem: null }, 403)).toEqual([]);
   expect(await check({ kind: 'post', options: { url: '${HOOK}' } }, { problem: null, gaps: {} }, 403)).toEqual([]);
 });

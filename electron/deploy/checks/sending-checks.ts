@@ -48,7 +48,7 @@ function handlerChecks({ kind, options }: HandlerDefinition, abilities: readonly
   const originals = abilities.filter(({ isOriginal }) => isOriginal);
   if (ownOption !== null && originals.length > 0) {
     const subject = ownOption.replace(/^the /, 'The ');
-    const text = `${subject} needs members of Kapacitor Lab, unlike ${joinNames(originals)}. Upgrade, or leave it out.`;
+    const text = `${subject} needs current members of Kapacitor Lab, unlike ${joinNames(originals)}. Upgrade, or leave it out.`;
     checks.push(errorCheck(text));
   }
 

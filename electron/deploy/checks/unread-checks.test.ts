@@ -16,7 +16,7 @@ test.each([403, 404])('with status %i, it is said to be unknown whether a handle
 });
 
 test.each([
-  [404, 'only members of 0.5.0 or later report theirs'],
+  [404, 'only members of Kapacitor Lab report theirs'],
   [502, 'they could not be read: HTTP status 502'],
 ])('status %i is given its own reason for sideload files that were not compared', async (status, reason) => {
   const { unchecked } = await compareSideloads([{ source: 's', copy: 'c', files: {} }], membersAnswering(status));

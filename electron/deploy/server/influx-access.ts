@@ -111,7 +111,7 @@ export async function fetchInfluxSource(api: ApiClient): Promise<Result<InfluxSo
   if (hasFailed) return err(couldNotCheck(question, api, sources.error));
   if (sources.ok && sources.value.influxdb !== null) return ok(seenFromHere(sources.value.influxdb, api.shown));
 
-  // Originals and members before 0.5.0 show it only here, to a login with `KapacitorConfigAPI`.
+  // Originals show it only here, to a login with `KapacitorConfigAPI`.
   const config = await api.send(getConfig);
   if (!config.ok) return isUnavailable(config.error) ? ok(null) : err(couldNotCheck(question, api, config.error));
 

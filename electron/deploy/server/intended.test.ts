@@ -15,12 +15,13 @@ function memberTaking(field, tasks = []) {
 
 const losses = ['x', 'y'].map((key) => ({ task: 'disk', left: { key, role: 'chat', count: 1 } }));
 
-test.each([
-  ['losses', { losses }],
-  ['tasks', { tasks: ['disk'] }],
-])('tells the losses to a member that takes %s', async (field, expected) => {
-  const member = memberTaking(field);
-  expect([await tellLosses(member, losses), member.taken]).toEqual([null, [expected]]);
+test('tells the losses to a member', async () => {
+  const member = memberTaking('losses');
+  expect([await tellLosses(member, losses), member.taken]).toEqual([null, [{ losses }]]);
+});
+
+test('warns if the member refuses them', async () => {
+  expect(await tellLosses(memberTaking('tasks'), losses)).toContain('a may report a task as cut off');
 });
 
 test('excuses only the tasks that the planned silences have muted', async () => {

@@ -8,38 +8,32 @@ import type { Loss } from '../../../member/health/routes/reach.ts';
 import type { ReachedMember } from './reached-member.ts';
 import { couldNotCheck } from './read-failure.ts';
 
-/**
- * Sends an intention to a member, and returns the tasks that the member lacks. Null for an original or a member before
- * 0.7.0, which don't judge their tasks. `fallback` is sent to a member that doesn't understand `intention`.
- */
+/** Sends an intention to a member, and returns the tasks that it lacks. Null for a server that doesn't judge its tasks. */
 export async function tellIntended(
   { name, api }: ReachedMember,
   intention: Intention,
-  fallback?: Intention,
 ): Promise<Result<readonly string[] | null, string>> {
   const cluster = await api.send(getTaskStateCounts);
   if (!cluster.ok && cluster.error.code === 'unreachable') return err(cluster.error.message);
 
-  const isTooOld = cluster.ok ? cluster.value.report?.tasks.states === undefined : cluster.error.code === 'not-found';
-  if (isTooOld) return ok(null);
+  const isUnjudged = cluster.ok ? cluster.value.report?.tasks.states === undefined : cluster.error.code === 'not-found';
+  if (isUnjudged) return ok(null);
 
   const answer = await api.send(declareIntended(intention));
   if (answer.ok) return ok(answer.value.unknown);
 
-  const { code, status, message } = answer.error;
-  if (status === 400 && fallback !== undefined) return tellIntended({ name, api }, fallback);
+  const { code, message } = answer.error;
   if (code === 'unreachable') return err(message);
   if (code === 'malformed') return err(`the answer of ${name} is unexpected`);
   return err(`${name} has refused it: ${message}`);
 }
 
 /**
- * Tells a member which receivers its tasks lose through a plan, so that it doesn't report an accident. A member before
- * 0.8.0 refuses `losses`, and takes all that their tasks lack as intended. Returns a warning if that fails, or null.
+ * Tells a member which receivers its tasks lose through a plan, so that it doesn't report an accident. Returns a
+ * warning if that fails, or null.
  */
 export async function tellLosses(member: ReachedMember, losses: readonly Loss[]): Promise<string | null> {
-  const tasks = [...new Set(losses.map(({ task }) => task))];
-  const told = await tellIntended(member, { losses }, { tasks });
+  const told = await tellIntended(member, { losses });
   return told.ok ? null : untoldWarning(member, told.error);
 }
 

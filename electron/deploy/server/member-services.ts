@@ -133,7 +133,7 @@ export async function fetchGlobalKinds(api: ApiClient): Promise<ApiResult<readon
   if (check.ok && check.value.globals !== undefined) return ok(check.value.globals);
   if (!check.ok && !isUnavailable(check.error)) return check;
 
-  // An original, and a member before 0.8.0, show them only in their configuration.
+  // An original shows them only in its configuration.
   const config = await api.send(getConfig);
   if (!config.ok) return isUnavailable(config.error) ? ok(null) : config;
 
@@ -143,19 +143,12 @@ export async function fetchGlobalKinds(api: ApiClient): Promise<ApiResult<readon
 
 async function fetchAbility(api: ApiClient, use: ServiceUse): Promise<ApiResult<SendingAbility>> {
   const check = await api.send(checkHandler(use.kind, use.entry));
-  if (check.ok) {
-    const { problem, gaps } = check.value;
-    if (gaps !== undefined || problem !== null) return ok({ isOriginal: false, problem, gaps: gaps ?? null });
-
-    // A member up to 0.8.0 shows the gaps only in its configuration.
-    const configured = await fetchAbilityFromConfig(api, use);
-    return configured.ok ? ok({ isOriginal: false, problem, gaps: configured.value.gaps ?? {} }) : configured;
-  }
+  if (check.ok) return ok({ isOriginal: false, problem: check.value.problem, gaps: check.value.gaps ?? null });
 
   const { code, status } = check.error;
   if (code === 'not-found') return fetchAbilityFromConfig(api, use);
 
-  // With status 400, an older member says that it doesn't know this kind.
+  // With status 400, a member says that it doesn't know this kind.
   const isHidden = code === 'forbidden' || status === 400;
   return isHidden ? ok({ isOriginal: false, problem: null, isHidden }) : check;
 }

@@ -81,7 +81,7 @@ export function pagesText({ alone, pages, perMember, unchecked }: HandlerSharing
 
   return (
     `These tasks have handlers in their scripts, so each of their alerts will page ${pages} times:\n  ${tasks.join(' ')}\n` +
-    `To make that once, set ${sharingOption} on every member, and restart it. All members need 0.7.0 or later.\n` +
+    `To make that once, set ${sharingOption} on every member, and restart it.\n` +
     `It is not in force on ${alone.join(', ')}.`
   );
 }

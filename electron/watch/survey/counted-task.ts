@@ -1,5 +1,4 @@
 /** Turns the counters that a server lists for one task into its history. Has no side effects. */
-import { maskedText } from '../../../member/base/find-secrets.ts';
 import type { KnownOutline, OutlinedAlert, OutlinedNode } from '../../../member/health/routes/outline.ts';
 import { TaskHistory } from '../../../member/health/tasks/task-history.ts';
 import type { ErringNode, Flow, TaskCounters } from '../../../member/health/tasks/task-counters.ts';
@@ -118,7 +117,7 @@ export class CountedHistory {
       arrived: count('stream0', 'collected'),
       input: inputFlow(names, reading),
       alerts: alerts.filter(({ isDeadman }) => !isDeadman).map((alert) => this.#alertFlow(alert, reading)),
-      erring: erring.map((name) => this.#erringNode(name, task, reading)),
+      erring: erring.map((name) => this.#erringNode(name, reading)),
       besideAlerts: alerts.length === 0 ? [] : besideAlerts,
       query: null,
       pointSeconds: null,
@@ -143,13 +142,12 @@ export class CountedHistory {
     return { lineage: `${digest} ${node}`, points, calm: collected - raised, periodMs };
   }
 
-  #erringNode(name: string, task: CountedTask, reading: Reading): ErringNode {
+  #erringNode(name: string, reading: Reading): ErringNode {
     // Without a proof, the node counts as working between its errors.
     const errors = reading.count(name, 'errors');
     const counts = this.#nodeCounts(name, reading) ?? { received: 0, emitted: errors, failed: errors };
 
-    const lastError = task['last-errors']?.[name]?.error ?? '';
-    return { name, ...counts, error: maskedText(lastError) };
+    return { name, ...counts, error: '' };
   }
 
   /** What a node has received, passed on and failed on. Null if its statistics don't show that. */

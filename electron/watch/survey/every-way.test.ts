@@ -10,7 +10,7 @@ const { paged, servers } = JSON.parse(readFileSync(new URL('testdata/every-way.j
 
 async function surveyed({ counters, answers }, hidden = /^$/) {
   let reading;
-  const [surveyor, known] = [new Surveyor(() => reading.date), { report: null, topics: [] }];
+  const [surveyor, known] = [new Surveyor(() => reading.date), { isOriginal: true, topics: [] }];
   const ask = async ({ path, response: schema }) => {
     const body = path === listCounters.path ? reading.body : answers[path];
     if (body === undefined || hidden.test(path)) return { ok: false, error: { code: 'forbidden', status: 403 } };

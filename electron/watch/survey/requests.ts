@@ -10,10 +10,8 @@ const counterFields = ['status', 'executing', 'error', 'modified', 'last-enabled
 
 /** Lists the state and the statistics of all tasks. */
 export const listCounters = listTasks({ fields: counterFields });
-/** The same with each node's last error, which only our members have. */
-export const listCountersAndErrors = listTasks({ fields: [...counterFields, 'last-errors'] });
 
-export type CountedTask = ResponseTo<typeof listCountersAndErrors>['tasks'][number];
+export type CountedTask = ResponseTo<typeof listCounters>['tasks'][number];
 
 export const scriptsPerPage = 100;
 

@@ -4,9 +4,8 @@ import type { Place } from '../../../member/base/dbrp-statement.ts';
 import { maskedText } from '../../../member/base/find-secrets.ts';
 import { ok } from '../../../member/base/result.ts';
 import { topicsIn, type KnownOutline } from '../../../member/health/routes/outline.ts';
-import { isSending, type Route, type SendingRoute } from '../../../member/health/routes/route.ts';
+import { isSending, type Route } from '../../../member/health/routes/route.ts';
 import { judgeTask } from '../../../member/health/tasks/judge.ts';
-import type { TaskRecord } from '../../../member/health/tasks/record.ts';
 import { growthWarnings, taskWarnings, type JudgedTask } from '../../../member/health/tasks/task-report.ts';
 import {
   unknownReceivers,
@@ -16,9 +15,8 @@ import {
 } from '../../../member/health/tasks/receiver-status.ts';
 import type { Warning } from '../../../member/health/warnings/warning.ts';
 import type { SurveyedTask } from '../../contract/survey.ts';
-import type { ShownReport } from '../../contract/verdict/report.ts';
 import { InfluxOutage } from './influx-outage.ts';
-import { listCounters, listCountersAndErrors, type CountedTask, type SurveyReader } from './requests.ts';
+import { listCounters, type CountedTask, type SurveyReader } from './requests.ts';
 import { CountedHistory } from './counted-task.ts';
 import { DefinitionCache } from './definitions.ts';
 import { originalWarnings, type RunningTask } from './original-warnings.ts';
@@ -26,14 +24,14 @@ import { ServerFigures } from './server-figures.ts';
 
 /** What the app knows of the server from elsewhere. */
 export interface ServerFacts {
-  /** Null for an original. */
-  readonly report: ShownReport | null;
+  /** False for a server that lists its cluster's members, such as one of ours that is too old. */
+  readonly isOriginal: boolean;
   /** The server's topics. They include one for each alert node with handlers of its own, or with global ones. */
   readonly topics: readonly string[];
 }
 
 /** What all tasks of a server share while they are judged. */
-interface JudgingContext extends Pick<ServerFacts, 'report'> {
+interface JudgingContext extends Pick<ServerFacts, 'isOriginal'> {
   /** The topics that running tasks feed. */
   readonly fedTopics: ReadonlySet<string>;
   /** The IDs of the tasks for which the server lists a topic of an alert node. */
@@ -92,19 +90,19 @@ export class Surveyor {
   }
 
   /** Reads the tasks' counters, and whatever else is due. `isOnce` is for a command, which has no later rounds. */
-  async read(ask: SurveyReader, { report }: ServerFacts, isOnce = false): Promise<ApiResult<void>> {
-    const list = await ask(report?.tasks ? listCountersAndErrors : listCounters);
+  async read(ask: SurveyReader, { isOriginal }: ServerFacts, isOnce = false): Promise<ApiResult<void>> {
+    const list = await ask(listCounters);
     if (!list.ok) return list;
 
     const { body, bytes, serverAt } = list.value;
     const at = this.#now();
     const defined = await this.#definitions.read(body.tasks, ask, isOnce);
     if (!defined.ok) return defined;
-    if (report === null) await this.figures.read(ask, this.#now);
+    if (isOriginal) await this.figures.read(ask, this.#now);
 
     // While this computer slept, nobody has watched.
     const elapsedMs = Math.min(at - this.readAt, 3 * this.everyMs);
-    const startedAt = this.figures.shown?.startedAt ?? report?.startedAt ?? 0;
+    const startedAt = this.figures.shown?.startedAt ?? 0;
     this.readAt = at;
     this.#aheadMs = serverAt - at;
     this.everyMs = Math.max(usualEveryMs, (1_000 * bytes) / bytesPerSecond);
@@ -134,10 +132,13 @@ export class Surveyor {
   }
 
   /** Judges each task by the readings so far, and returns the warnings that a member would have given. */
-  judge({ report, topics }: ServerFacts): { readonly tasks: SurveyedTask[]; readonly warnings: readonly Warning[] } {
+  judge({ isOriginal, topics }: ServerFacts): {
+    readonly tasks: SurveyedTask[];
+    readonly warnings: readonly Warning[];
+  } {
     const runningAlerts = this.#runningOutlines().flatMap(({ alerts }) => alerts);
     const context = {
-      report,
+      isOriginal,
       fedTopics: new Set(runningAlerts.map(({ topic }) => topic)),
       tasksWithTopic: new Set(topics.flatMap((topic) => /^main:(.+):[^:]+$/.exec(topic)?.[1] ?? [])),
     };
@@ -147,7 +148,7 @@ export class Surveyor {
 
     const growing = growthWarnings(judged, (id) => this.#tasks.get(id)?.counted.growth());
     const warnings = [...taskWarnings(judged), ...growing];
-    if (report === null) warnings.push(...originalWarnings(this.#runningTasks()), ...this.#definitions.retiredNotes());
+    if (isOriginal) warnings.push(...originalWarnings(this.#runningTasks()), ...this.#definitions.retiredNotes());
 
     return { tasks: results.map(({ shown }) => shown), warnings };
   }
@@ -169,30 +170,30 @@ export class Surveyor {
   #judgeTask(
     task: CountedTask,
     { history }: CountedHistory,
-    { report, fedTopics, tasksWithTopic }: JudgingContext,
+    { isOriginal, fedTopics, tasksWithTopic }: JudgingContext,
   ): { readonly judged: JudgedTask; readonly shown: SurveyedTask } {
     const { id, status, executing, error } = task;
     const { name = id, places = [], outline = null, digest = '', fatalText } = this.#definitions.get(id) ?? {};
     const routes = this.#definitions.routesOf(id);
-    const summary = outline && this.#summarize(outline, routes, report === null);
+    const summary = outline && this.#summarize(outline, routes, isOriginal);
     const senders = summary?.sending ?? [];
 
     // If the configuration is hidden, only the topic of a script without handlers shows that there is a global one.
     const hasGlobal = !this.#definitions.knowsServices && tasksWithTopic.has(id) && !routes.some(beginsInScript);
     const isKnown = summary !== null && executing && !(hasGlobal && senders.length === 0);
     const receivers = isKnown
-      ? receiverStatus(summary, (route) => reportedRouteState(route, report))
+      ? receiverStatus(summary, () => ({ isRefusing: null, silence: 'none' }))
       : unknownReceivers;
 
     const topics = outline === null ? [] : topicsIn(outline);
     const unfed = topics.find((topic) => !fedTopics.has(topic) && senders.some(({ via }) => via[0]?.topic === topic));
 
-    const surveyed = history.updateRecord({
+    const record = history.updateRecord({
       isEnabled: status === 'enabled',
       hasAlerts: hasAlertNode(task, outline),
       isInternal: false,
       stop: !executing && error !== '' ? maskedText(error) : null,
-      fatalText: executing && report === null ? fatalText : undefined,
+      fatalText: executing && isOriginal ? fatalText : undefined,
       source: null,
       isBehindPeers: false,
       ...receivers,
@@ -201,7 +202,6 @@ export class Surveyor {
     });
 
     const databases = places.map(({ db, rp }) => `${db}.${rp}`);
-    const record = report?.tasks ? withReport(surveyed, id, databases, report) : surveyed;
     const findings = judgeTask(record);
 
     const services = [...new Set(senders.map(({ end }) => end.destination.kind))];
@@ -222,8 +222,8 @@ export class Surveyor {
   }
 
   /**
-   * Sums up a task's routes. Obstacles count only for an original: a member says itself which of its handlers can't
-   * send, and in a lab, a service that is off is no obstacle.
+   * Sums up a task's routes. Obstacles count only for an original, because in a lab, a service that is off is no
+   * obstacle.
    */
   #summarize(outline: KnownOutline, routes: readonly Route[], isOriginal: boolean): RouteSummary {
     const cached = this.#summaries.get(routes);
@@ -252,26 +252,4 @@ function hasAlertNode({ stats }: CountedTask, outline: KnownOutline | null): boo
 
   const nodeNames = Object.keys(stats?.['node-stats'] ?? {});
   return nodeNames.some((name) => /^alert\d+$/.test(name));
-}
-
-/** Whether a member has reported that the route's handler refuses alerts. Unknown for an original, and before 0.6.0. */
-function reportedRouteState(route: SendingRoute, report: ShownReport | null) {
-  if (!report?.tasks) return { isRefusing: null, silence: 'none' } as const;
-
-  const { topic, handler } = route.via.at(-1) ?? {};
-  const subject = `${topic}/${handler}`;
-  const isRefusing = report.warnings.some(({ impact, subjects }) => impact === 'stops' && subjects.includes(subject));
-  return { isRefusing, silence: 'none' } as const;
-}
-
-/** Adds what a member of 0.6.0 says about a task. It has watched for longer than the app, and more closely. */
-function withReport(record: TaskRecord, id: string, databases: readonly string[], report: ShownReport): TaskRecord {
-  const warnsOf = (code: string): boolean =>
-    report.warnings.some((warning) => warning.code === code && warning.subjects.includes(id));
-  const series = { node: 'a node', error: '', ...record.failures, count: 2, spanMs: 0, hasWorked: false };
-  return {
-    ...record,
-    failures: warnsOf('task-failing') ? series : record.failures,
-    source: warnsOf('no-data') ? { name: databases.join(', '), state: 'stopped' } : null,
-  };
 }

@@ -13,7 +13,7 @@ export type Roster = {
   /** The ID of its `group` handler. */
   readonly handler: string;
   readonly alerts: readonly Listed[];
-  /** The alerts that have joined, recovered or changed their level since the last event. Members of 0.3.0 don't say. */
+  /** The alerts that have joined, recovered or changed their level since the last event. The rows of 0.3.0 lack it. */
   readonly news?: readonly Reported[];
 };
 

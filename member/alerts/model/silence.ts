@@ -17,7 +17,7 @@ export type Acknowledgement = {
   readonly event: string;
   readonly level: Level;
   readonly timeNs: string;
-  /** When it expires. Members of 0.3.0 pass the record on without this. */
+  /** When it expires. The rows of 0.3.0 lack it. */
   readonly untilMs?: number | null;
 };
 

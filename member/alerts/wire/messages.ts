@@ -52,13 +52,13 @@ export type PublicationCopy = {
 export type CompletionsRequest = {
   readonly kind: 'completions';
   readonly completions: readonly (Completion & { readonly register: WireRegister | null })[];
-  /** News about events that are still pending. Members running earlier versions neither send nor read it. */
+  /** News about events that are still pending. */
   readonly progress: readonly EventProgress[];
   /** Silences travel in this message, because members running earlier versions accept it and skip the field. */
   readonly silences?: readonly SilenceRecord[];
   /** So do the notes of the history, which then reach the disk together with the completions that they describe. */
   readonly notes?: readonly Note[];
-  /** The topics in which the sender's handlers are getting through (see `ownership/headway.ts`). Earlier versions name none. */
+  /** The topics in which the sender's handlers are getting through (see `ownership/headway.ts`). */
   readonly steady?: readonly string[];
   /** Events that are held back. `silences` then has those that hold them. */
   readonly held?: readonly WireHeld[];
@@ -121,7 +121,7 @@ export type Completion = {
   readonly atWallMs: number;
   /** All owners listed in any copy of the event (rule D20). */
   readonly owners: readonly MemberId[];
-  /** See `sourceForPeers`. Members running earlier versions neither send nor store it. */
+  /** The event's source. The rows of early releases lack it. */
   readonly group?: string | null;
 };
 
@@ -141,7 +141,7 @@ export type AskRequest = {
 export type AskedEvent = {
   readonly topic: string;
   readonly event: string;
-  /** See `sourceForPeers`. */
+  /** The event's source. */
   readonly group: string;
 };
 
@@ -213,12 +213,12 @@ export type AskedState =
       readonly key: string;
       readonly state: 'complete';
       readonly completion: Completion;
-      /** The state that has come of the event, or a newer one. Members running earlier versions don't send it. */
+      /** The state that has come of the event, or a newer one. */
       readonly register: WireRegister | null;
     }
   /**
    * The peer has the event. `handling` means that it has the turn for at least one handler, and `rank` is its priority for
-   * the next turn. Members running earlier versions send no `handlers`.
+   * the next turn.
    */
   | ({ readonly state: 'waiting' | 'handling'; readonly rank: number } & Omit<EventProgress, 'seen'>)
   | { readonly key: string; readonly state: 'unknown' };
@@ -230,11 +230,11 @@ export type SyncAnswer = {
   readonly completions: readonly Completion[];
   readonly deletions: readonly TopicDeletion[];
   readonly next: SyncPosition | null;
-  /** See `backlogAgeMs` in `ownership/backlog.ts`. Members running earlier versions don't send it. */
+  /** See `backlogAgeMs` in `ownership/backlog.ts`. */
   readonly backlogAgeMs?: number | null;
   /** In a sync's first response, the silences and acknowledgements that apply. */
   readonly silences?: readonly SilenceRecord[];
-  /** See `Expiry`. `syncedMs` is the entry for the member that asks. Earlier versions send neither. */
+  /** See `Expiry`. `syncedMs` is the entry for the member that asks. */
   readonly expiredMs?: number | null;
   readonly syncedMs?: number | null;
 };
@@ -273,11 +273,11 @@ export type WireRegister = {
   readonly updatedWallMs: number;
   /** Missing or null if it is `updatedWallMs`. */
   readonly completedMs?: number | null;
-  /** The event's measurement and group. Members running earlier versions neither send nor store it. */
+  /** The event's measurement and group. The rows of early releases lack it. */
   readonly group?: string | null;
-  /** Members running earlier versions neither send nor store it. */
+  /** The rows of early releases lack it. */
   readonly sends?: Sends;
-  /** Members running earlier versions neither send nor store it. */
+  /** The rows of early releases lack it. */
   readonly origin?: EventOrigin | null;
   /** See `Register`. Missing if there are none. */
   readonly followers?: readonly string[];

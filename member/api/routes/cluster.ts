@@ -55,7 +55,7 @@ export const clusterBody = z.object({
   'member-id': z.string(),
   members: z.array(clusterMember),
   warnings: z.array(z.string()).optional(),
-  /** A member before 0.6.0 has none. */
+  /** A member that is too old may have none. */
   report: memberReport.optional(),
   /** Whether the members' tasks and services are alike. A standalone member has none. */
   comparison: comparison.optional(),
@@ -83,7 +83,9 @@ const memberAddresses = clusterBody
 /** The part of `getCluster` that leads from one member to the others. */
 export const getMemberAddresses = read(clusterPath, memberAddresses);
 
-const memberAbilities = clusterBody.pick({ 'shared-script-handlers': true }).extend({ members: z.array(z.unknown()) });
+const memberAbilities = clusterBody
+  .pick({ 'shared-script-handlers': true })
+  .extend({ members: z.array(clusterMember.pick({ release: true })) });
 
 /** The part of `getCluster` that says what the members can do. */
 export const getMemberAbilities = read(clusterPath, memberAbilities);

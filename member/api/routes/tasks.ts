@@ -48,7 +48,7 @@ export const taskBody = templateBody.extend({
   'last-errors': z.record(z.string(), lastError).nullish(),
   /** Only lists have it. */
   health: listOrNull(taskFindings.element),
-  /** Only lists have it, and only after 0.8.0. Null while the task is not running. */
+  /** Only lists have it. Null while the task is not running. */
   receivers: z.array(reportedReceiver).nullish(),
 });
 

@@ -35,7 +35,7 @@ export const listEvents = (topic: string) => readItem(`${topicPath(topic)}/event
 
 interface Clearing {
   readonly author?: string | undefined;
-  /** Continues "it was cleared by hand, because" in the OK's message. Members before 0.10.0 ignore it. */
+  /** Continues "it was cleared by hand, because" in the OK's message. */
   readonly reason?: string | undefined;
 }
 
@@ -72,9 +72,9 @@ export function saveHandler(topic: string, formerId: string | undefined, handler
 export const handlerCheck = z.object({
   /** Continues the sentence "It can't send, because". Null if it can. */
   problem: z.string().nullable(),
-  /** What is wrong with each setting that a handler may need. Null if a lab's inbox takes the alerts. Missing up to 0.8.0. */
+  /** What is wrong with each setting that a handler may need. Null if a lab's inbox takes the alerts. */
   gaps: z.record(z.string(), z.string()).nullish(),
-  /** The kinds of handlers that every alert node gets. A member before 0.8.0 doesn't say. */
+  /** The kinds of handlers that every alert node gets. */
   globals: z.array(z.string()).optional(),
 });
 

@@ -39,7 +39,7 @@ export const history: Command = {
   async run({ connection, out }, args) {
     const { query, bool } = readFilters('history', args, filters, ['json']);
     const reply = await connection.call({ method: 'GET', path: basePath + historyPath, query });
-    if (reply.status === 404) throw failed('this server keeps no history; members do from version 0.3.0 on');
+    if (reply.status === 404) throw failed('this server keeps no history; members of Kapacitor Lab do');
     // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
     const page = connection.objectIn(reply, `GET ${historyPath}`) as unknown as HistoryPage;
     out(bool.has('json') ? `${JSON.stringify(page, null, 2)}\n` : pageText(page));

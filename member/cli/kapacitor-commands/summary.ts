@@ -33,7 +33,7 @@ export const summary: Command = {
     const { query, bool } = readFilters('summary', args, filters, ['json', 'csv']);
     if (bool.has('json') && bool.has('csv')) throw badArguments('give either -json or -csv');
     const reply = await connection.call({ method: 'GET', path: basePath + summaryPath, query });
-    if (reply.status === 404) throw failed("this server can't sum up a history; members can from version 0.4.0 on");
+    if (reply.status === 404) throw failed("this server can't sum up a history; members of Kapacitor Lab can");
     // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
     const answer = connection.objectIn(reply, `GET ${summaryPath}`) as unknown as HistorySummary;
     if (bool.has('json')) out(`${JSON.stringify(answer, null, 2)}\n`);

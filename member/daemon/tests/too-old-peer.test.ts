@@ -19,7 +19,7 @@ describe.skipIf(!isInHistory(commit))('a member of 0.9.0', () => {
     const folder = await members.folder(quick);
     const member = await members.startProgram(release.program, folder);
     await folder.api.define(hostsTask);
-    return { folder, member, api: folder.api, ...member.listening };
+    return { folder, member, api: folder.api, rpc: member.listening.rpc };
   }
 
   async function addPager({ api }) {
@@ -34,7 +34,7 @@ describe.skipIf(!isInHistory(commit))('a member of 0.9.0', () => {
 
     const { status, text } = await api.ask('POST', '/cluster/members', { rpc: old.rpc });
     expect([status, text]).toEqual([409, expect.stringContaining(advice)]);
-    expect(text).toContain(old.memberId);
+    expect(text).toContain(old.member.listening.memberId);
 
     await old.api.write('m,host=a,rack=r v=1');
     await expect.poll(() => told).toEqual(['a CRITICAL']);

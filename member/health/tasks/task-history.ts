@@ -170,15 +170,10 @@ export class TaskHistory {
     for (const learned of this.memory.flows) learned.rhythm = restartLearning(learned.rhythm);
   }
 
-  /** Stops expecting the receivers that the task has lost within this time, because somebody has called that intended. */
-  acceptCut(withinMs: Millis = Infinity): void {
-    const { reach, routes, ranMs } = this.memory;
-
-    const wasCutOffLately = !reach.isHeard && ranMs - reach.sinceMs <= withinMs;
-    if (wasCutOffLately) this.memory.reach = { ...reach, isOwed: false };
-
-    const shortfallAgeMs = ranMs - (routes.lowSinceMs ?? 0);
-    if (shortfallAgeMs > withinMs) return;
+  /** Stops expecting the receivers that the task has lost, because somebody has called that intended. */
+  acceptCut(): void {
+    const { reach, ranMs } = this.memory;
+    if (!reach.isHeard) this.memory.reach = { ...reach, isOwed: false };
 
     for (const { now } of this.#shortfalls) this.memory.routes = lowerExpectation(this.memory.routes, now, ranMs);
     this.#shortfalls = [];

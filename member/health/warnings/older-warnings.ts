@@ -1,9 +1,8 @@
-/** Members before 0.6.0 give their warnings, and the messages of their problems, only as sentences. This reads those. */
+/** The alerts of `problems.tick` that a release before 0.6.0 has stored have no code. This finds it from their message. */
 import type { WarningCode } from './warnings.ts';
 
 /**
- * The words by which each code is recognized. The first match counts. A warning that is missing here is taken for a
- * risk.
+ * The words by which each code is recognized. The first match counts.
  */
 const sentences: readonly (readonly [WarningCode, RegExp])[] = [
   ['handler-behind', /^handler .* events? waiting|^\d+ more handlers/],

@@ -110,8 +110,7 @@ export class UserCopy {
       others.map(({ id }) => new Promise<OfferedUsers | null>((resolve) => peers.askForUsers(id, resolve))),
     );
     const silent = others.filter((_, at) => answers[at] === null).map(({ api }) => api);
-    if (silent.length > 0)
-      return `it waits for the users of ${silent.join(', ')}, which must run 0.5.0 or later, or be removed`;
+    if (silent.length > 0) return `it waits for the users of ${silent.join(', ')}, which must answer or be removed`;
     const offers = answers.filter((answer) => answer !== null);
     await new Promise<void>((resolve) =>
       logins.takeIn(
@@ -120,7 +119,7 @@ export class UserCopy {
       ),
     );
     const choice = usersToCopy(offers, (name) => logins.removedMs(name));
-    if (choice === undefined) return 'no member has given its users, which needs 0.6.0 or later';
+    if (choice === undefined) return 'no member has given its users';
     const isShared = (name: string): boolean => !matchesAny(intended, [`users.${name}`]);
     const [users, left] = [
       choice.taken.filter(({ name }) => isShared(name)).map(knownUserOf),

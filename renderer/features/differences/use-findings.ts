@@ -3,7 +3,6 @@ import { problemEvidence } from '../../../electron/contract/verdict/report-sente
 import type { Problem } from '../../../electron/contract/verdict/problem.ts';
 import { getComparison } from '../../../member/api/routes/cluster.ts';
 import { getEffectiveConfig } from '../../../member/api/routes/config.ts';
-import { isErrorOf } from '../../../member/base/error-words.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import { useAnswering, useEachLive, useLive } from '../../shared/api/use-live.ts';
 import { useAreOriginals, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
@@ -62,7 +61,7 @@ export function useFindings(comparison: Comparison, different: readonly Row[]): 
     return members.find((member) => member.id === id)?.name ?? address;
   };
   const sentence = (text: string): string => `${capital(text).replace(/(?<![^\s(])[^\s(]+:\d+/g, nameAt)}.`;
-  const { result, differences = [], inline = [], unknown = [] } = report?.comparison ?? {};
+  const { result, differences = [], inline = [] } = report?.comparison ?? {};
   const reported =
     different.length + found.length > 0 ? [] : differences.map((text) => reportedFinding(sentence(text)));
 
@@ -74,11 +73,6 @@ export function useFindings(comparison: Comparison, different: readonly Row[]): 
     ...(isLab || result === 'same' || result === 'different'
       ? []
       : ['Secrets, users and sideload files were not compared.']),
-    ...unknown
-      .filter(({ code, reason }) =>
-        code === undefined ? isErrorOf('older-release', reason) : code === 'older-release',
-      )
-      .map(({ api }) => `An older release runs on ${nameAt(api)}, so it is unknown whether its alert services differ.`),
   ];
 
   const optionTitle = (path: string): string => {

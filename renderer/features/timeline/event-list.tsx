@@ -62,7 +62,7 @@ export function EventList(): ReactElement {
     >
       {missing.length > 0 && (
         <p className="pb-1.5 text-ink-3">
-          The events of {inList(missing)} are not shown. They come from members that answer, and are 0.6.0 or later.
+          The events of {inList(missing)} are not shown. They come from current members that answer.
         </p>
       )}
       {lines.length === 0 && missing.length === 0 && (

@@ -6,7 +6,7 @@ import { useAsked, useLive } from './use-live.ts';
 
 /**
  * Where the alerts of a topic go, or those of all topics. Only a member knows that, because addresses are secret. Null
- * until one has said, in the past, and for members before 0.8.0.
+ * until one has said, in the past, and for originals.
  */
 export function useReceivers(topic?: string, { everyMs = 4_000, isNeeded = true } = {}): ListedReceivers | null {
   const inbox = useHost(({ lab }) => (lab.inbox === null ? '' : new URL(lab.inbox).origin));

@@ -35,7 +35,7 @@ export interface ComparedOption extends OptionPlace {
   readonly isHidden: boolean;
   readonly isDefault: boolean;
   readonly overriddenOn: readonly string[];
-  /** Originals and members before 0.7.0 don't report their overrides. */
+  /** Originals don't report their overrides. */
   readonly isSourceKnown: boolean;
 }
 

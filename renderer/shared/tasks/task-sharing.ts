@@ -8,7 +8,7 @@ import { useAnswering } from '../api/use-live.ts';
 import { SharedSource, useValues } from '../api/use-source.ts';
 import { presentHost, useHasOriginalApi, useLab, useMemberNames } from '../app/lab-context.tsx';
 
-/** What counts for a member before 0.8.0. */
+/** What counts for a server that has no such route. */
 const unshared: SharedTasksView = {
   enabled: false,
   active: false,

@@ -2,7 +2,7 @@
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { ownOf } from '../../../member/base/own-members.ts';
 
-/** A member before 0.5.0 names no releases, so the others speak for it. Null if none of those that answer knows. */
+/** The others speak for a member that doesn't answer. Null if none of those that answer knows. */
 export function releaseOf(members: readonly LabMember[], name: string): string | null {
   const running = members.filter(({ process }) => process === 'running');
   const asked = [...running.filter((one) => one.name === name), ...running];

@@ -19,10 +19,7 @@ export function intendedRoute(accept: (intended: Intention) => readonly string[]
       if (!body.ok) return failure(400, `invalid JSON: ${body.error}`);
       const data = plainJson(body.value);
       if (!isIntention(data))
-        return failure(
-          400,
-          'give "tasks", which is a list of IDs, "losses", each with a "task" and what is "left", or "cut-within-ms", which is a number from 0',
-        );
+        return failure(400, 'give "tasks", which is a list of IDs, or "losses", each with a "task" and what is "left"');
       return json({ unknown: accept(data) } satisfies Sent<typeof intentionAnswer>);
     },
   };
@@ -33,8 +30,7 @@ const isLoss = (one: unknown): boolean => isObject(one) && typeof one['task'] ==
 function isIntention(body: unknown): body is Intention {
   const isValid = ([key, value]: [string, unknown]): boolean => {
     if (key === 'tasks') return Array.isArray(value) && value.every((id) => typeof id === 'string');
-    if (key === 'losses') return Array.isArray(value) && value.every(isLoss);
-    return key === 'cut-within-ms' && typeof value === 'number' && value >= 0;
+    return key === 'losses' && Array.isArray(value) && value.every(isLoss);
   };
   return isObject(body) && Object.keys(body).length > 0 && Object.entries(body).every(isValid);
 }

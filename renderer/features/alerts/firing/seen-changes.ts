@@ -1,4 +1,4 @@
-/** Members before 0.3.0 keep no history. For them, the events that the app has seen stand in for it. */
+/** If the members' history can't be read, the events that the app has seen stand in for it. */
 import { handlerResults } from '../../../../electron/contract/handler-results.ts';
 import type { AlertRecord } from '../../../../electron/contract/state.ts';
 import type { Firing } from '../../../../member/api/firing-account.ts';

@@ -60,7 +60,7 @@ export function useAlertPast(alert: Firing, members: readonly string[]): AlertPa
   );
   const notAsked = answer?.page['not-asked'].map((one) => nameOf(one.member)) ?? [];
   const hasNone = history.isAbsent || areOriginals;
-  // During an upgrade, the history lacks what the older members have sent.
+  // The history may lack what was sent by a member that could not be asked.
   const hasGap = notAsked.length > 0 && changes?.some((change) => isCurrent(change, alert)) === false;
   const events = useHost((host) => (hasNone || hasGap || error !== null ? host.alerts : null));
   const seen = seenChanges(events ?? [], alert, read?.handlers ?? []);

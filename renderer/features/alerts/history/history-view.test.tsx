@@ -63,9 +63,7 @@ test('a member behind a split is cut off, not down', async () => {
 
 test('for members without a history, the same list shows what the window saw, and says so', async () => {
   await open(() => 404);
-  expect(screen.getByRole('note').textContent).toBe(
-    'This is what the window saw. Members keep a history from version 0.3.0 on.',
-  );
+  expect(screen.getByRole('note').textContent).toBe('This is what the window saw. These members keep no history.');
   expect(within(grid()).getAllByRole('row')).toHaveLength(11);
 });
 
@@ -186,11 +184,11 @@ test("By rule can count one handler's pages by a tag, and leads to the entries w
   expect(ids()).toEqual(['web-1']);
 });
 
-test('By rule says that members of 0.3.0 have no summary', async () => {
+test('By rule says if the members have no summary', async () => {
   let isOld = false;
   const { user, pass } = await open(() => (isOld ? 404 : {}));
   isOld = true;
   await user.click(screen.getByRole('radio', { name: 'By rule' }));
   await pass(600);
-  expect(screen.getByText('Members sum up their history from version 0.4.0 on')).toBeTruthy();
+  expect(screen.getByText('These members can’t sum up a history')).toBeTruthy();
 });

@@ -81,7 +81,7 @@ export default function HistoryView(): ReactElement {
       written.raised === null && written.error !== null,
       `InfluxData’s Kapacitor keeps no history, and the one of Chronograf’s rules can’t be read, because ${written.error}.`,
     ],
-    [isAbsent, 'Members keep a history from version 0.3.0 on.'],
+    [isAbsent, 'These members keep no history.'],
     [
       answer === null && !filter.isSummary && answering.length === 0,
       'No member is responding, so their history can’t be read.',

@@ -54,7 +54,7 @@ function Figures({ members, filter, search, onAsk }: RuleSummaryProps): ReactEle
   const nameOf = useNameOf(answer?.page.members);
   const tasks = useCatalog(answer?.member ?? null)?.tasks;
   const problem = members.length === 0 ? 'No member is responding.' : error;
-  if (isAbsent) return <EmptyPanel icon={ChartBar} title="Members sum up their history from version 0.4.0 on" />;
+  if (isAbsent) return <EmptyPanel icon={ChartBar} title="These members can’t sum up a history" />;
   if (answer === null && problem !== null)
     return <ErrorPanel title="The history could not be summed up." original={problem} onRetry={readAgain} />;
   if (answer === null) return <LoadingPanel what="Summing up the history" />;

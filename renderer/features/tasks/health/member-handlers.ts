@@ -91,8 +91,8 @@ async function fetchTopic(get: Reading['get'], topic: string) {
 }
 
 /**
- * The kinds of handlers that every task gets, or null if they are unknown. From 0.8.0 on, a member lists them when it
- * checks any handler. For an older one, they follow from its configuration.
+ * The kinds of handlers that every task gets, or null if they are unknown. A member lists them when it checks any
+ * handler. For an original, they follow from its configuration.
  */
 async function fetchGlobals(get: Reading['get']): Promise<readonly string[] | null> {
   const check = await get(checkHandler('log'));

@@ -21,12 +21,10 @@ interface TaskReport {
 export interface Findings {
   /** By the task's ID. */
   readonly tasks: ReadonlyMap<string, TaskReport>;
-  /** True if the member was asked for the tasks' receivers too, and has told them. */
-  readonly hasReceivers: boolean;
 }
 
-function toFindings(tasks: readonly TaskReport[], { hasReceivers } = { hasReceivers: false }): Findings {
-  return { tasks: new Map(tasks.map((task) => [task.id, task])), hasReceivers };
+function toFindings(tasks: readonly TaskReport[]): Findings {
+  return { tasks: new Map(tasks.map((task) => [task.id, task])) };
 }
 
 async function fetchFindings({ get }: Reading) {
@@ -34,13 +32,9 @@ async function fetchFindings({ get }: Reading) {
   return list.ok ? ok(toFindings(list.value.tasks)) : list;
 }
 
-/** `before` is the last reading, or null. A member of 0.8.0 refuses the field `receivers`, and is not asked again. */
-async function fetchWithReceivers(reading: Reading, before: Findings | null) {
-  if (before?.hasReceivers === false) return fetchFindings(reading);
-
-  const list = await reading.get(listTasks({ fields: ['health', 'receivers'] }));
-  if (list.ok) return ok(toFindings(list.value.tasks, { hasReceivers: true }));
-  return before === null && list.error.code === 'refused' ? fetchFindings(reading) : list;
+async function fetchWithReceivers({ get }: Reading) {
+  const list = await get(listTasks({ fields: ['health', 'receivers'] }));
+  return list.ok ? ok(toFindings(list.value.tasks)) : list;
 }
 
 /** More tasks are read less often. */
