@@ -221,7 +221,7 @@ describe('a bad value stops the start with one line that names the key, the valu
     ],
     [
       '[[influxdb]]\nsubscription-mode = "member"',
-      '[[influxdb]] number 1 subscription-mode = "member": must be one of "cluster", "server"',
+      '[[influxdb]] number 1 subscription-mode = "member": must be one of "auto", "cluster", "server"',
     ],
     [
       '[[kubernetes]]\nenabled = true\nid = "k"',

@@ -62,7 +62,7 @@ export function ownWarnings(parts: WarningParts): readonly Warning[] {
   const { member, tasks, live, keepers, load, options } = parts;
   const isInCluster = member.clusterView().state !== 'uninitialized';
   const pageIsOff = pageObstacle(live.current());
-  const mistakes = [...setUpMistakes(options, isInCluster), ...sharedSubscription(isInCluster, live.current())];
+  const mistakes = setUpMistakes(options, isInCluster);
   return [
     ...parts.enduring.warnings(),
     ...parts.memory.warnings(),
@@ -136,24 +136,6 @@ export const lacksUsers = "this member lacks the cluster's users; see its log";
 /** Reasons why this member can't be relied on right now. */
 export function healthProblems(parts: WarningParts): readonly string[] {
   return warningTexts(ownWarnings(parts).filter(({ code }) => warningKinds[code].failsHealth));
-}
-
-/**
- * Warns about subscription mode `cluster`. In that mode all members share one subscription, so each receives only some
- * of the points (rule D4).
- */
-function sharedSubscription(isInCluster: boolean, config: MemberConfig): readonly Warning[] {
-  const shared = config.influxdb.filter((element) => element.enabled && element['subscription-mode'] === 'cluster');
-  if (!isInCluster || shared.length === 0) return [];
-  const names = shared.map((element) => JSON.stringify(element.name)).join(', ');
-  return [
-    warning(
-      'subscription-shared',
-      [names],
-      `[[influxdb]] ${names} subscription-mode = "cluster"`,
-      ': set it to "server", because each member of a cluster needs its own subscription',
-    ),
-  ];
 }
 
 /**

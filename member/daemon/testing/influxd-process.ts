@@ -16,18 +16,19 @@ export interface InfluxdProcess {
    */
   query(statement: string): Promise<string>;
   write(db: string, lines: string): Promise<number>;
-  /** Stops InfluxDB with SIGTERM or SIGKILL, then restarts it with the same ports and data. */
-  restart(signal: NodeJS.Signals): Promise<void>;
+  /** Stops InfluxDB with SIGTERM or SIGKILL, then restarts it with the same ports and data. `meanwhile` runs in between. */
+  restart(signal: NodeJS.Signals, meanwhile?: () => Promise<void>): Promise<void>;
   dispose(): Promise<void>;
 }
 
 /**
  * With an `admin`, InfluxDB requires a login, and `query` and `write` use that one. `subscriber` is that section of its
- * configuration.
+ * configuration. `host` is the address of its HTTP API.
  */
 export async function startInfluxd(
   admin?: { readonly name: string; readonly password: string },
   subscriber = '[subscriber]\nenabled = true',
+  host = '127.0.0.1',
 ): Promise<InfluxdProcess> {
   const dir = mkdtempSync(join(tmpdir(), 'influxd-'));
   const [http = 0, rpc = 0] = await freePorts(2);
@@ -37,12 +38,12 @@ export async function startInfluxd(
     `bind-address = "127.0.0.1:${rpc}"`,
     `[meta]\ndir = "${dir}/meta"`,
     `[data]\ndir = "${dir}/data"\nwal-dir = "${dir}/wal"`,
-    `[http]\nbind-address = "127.0.0.1:${http}"\nlog-enabled = false\nauth-enabled = ${admin !== undefined}`,
+    `[http]\nbind-address = "${host}:${http}"\nlog-enabled = false\nauth-enabled = ${admin !== undefined}`,
     '[monitor]\nstore-enabled = false',
     subscriber,
   ];
   writeFileSync(config, `${lines.join('\n')}\n`);
-  const url = `http://127.0.0.1:${http}`;
+  const url = `http://${host}:${http}`;
   let child = await launch(config, url);
 
   const end = async (signal: NodeJS.Signals): Promise<void> => {
@@ -65,9 +66,13 @@ export async function startInfluxd(
       await response.arrayBuffer();
       return response.status;
     },
-    async restart(signal) {
+    async restart(signal, meanwhile) {
       await end(signal);
-      child = await launch(config, url);
+      try {
+        await meanwhile?.();
+      } finally {
+        child = await launch(config, url);
+      }
     },
     async dispose() {
       await end('SIGKILL');

@@ -2,6 +2,7 @@
  * Runs one keeper for each enabled `[[influxdb]]` element. A keeper creates and maintains this member's subscriptions
  * on that InfluxDB. All keepers are recreated when the section changes.
  */
+import { releaseOf, since } from '../../base/cluster-version.ts';
 import { timerMs } from '../../base/duration.ts';
 import type { Result } from '../../base/result.ts';
 import { warning, type Warning } from '../../health/warnings/warning.ts';
@@ -11,8 +12,9 @@ import type { InfluxClusters } from '../outgoing/outgoing-ports.ts';
 import { formatHostPort, isLoopback } from '../network/listen-address.ts';
 import { subscriber } from '../users/credentials.ts';
 import { watchReachability, type ReachabilityWatch } from './reachability.ts';
-import { startSubscriptionKeeper, type SubscriptionKeeper } from './subscription-keeper.ts';
-import { placeKey, type Wanted } from './subscription-plan.ts';
+import { startSubscriptionKeeper, type InfluxState, type SubscriptionKeeper } from './subscription-keeper.ts';
+import { isInCluster, namePrefix, namesOf, type Names } from './subscription-name.ts';
+import { placeKey, type Subscription, type Wanted } from './subscription-plan.ts';
 import type { Logger } from '../log/log.ts';
 import type { SubscriptionTokens } from '../users/subscription-tokens.ts';
 import { openUdpListener, type PointListener, type UdpListenerOptions } from '../udp/udp-listener.ts';
@@ -26,7 +28,11 @@ export interface KeepersOptions {
   readonly member: {
     readonly memberId: string;
     clusterId(): string;
-    clusterView(): { readonly members: readonly { readonly id: string; readonly status: string }[] };
+    clusterVersion(): number;
+    clusterView(): {
+      readonly state: string;
+      readonly members: readonly { readonly id: string; readonly status: string }[];
+    };
   };
   /** See `LoadedConfig`. */
   readonly hasInfluxdb: boolean;
@@ -56,6 +62,7 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
   const keepers = new Map<string, SubscriptionKeeper>();
   const watches: ReachabilityWatch[] = [];
   const listeners = new Map<string, Promise<Result<PointListener, string>>>();
+  const wantedNames = namesOf(options.member);
 
   const close = (): void => {
     for (const one of [...keepers.values(), ...watches.splice(0)]) one.close();
@@ -74,32 +81,24 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
     if (isConfigured(element, options)) watches.push(watchReachability(element.name, client.value));
     if (element['disable-subscriptions']) return;
     const ports = new Map<string, number>();
+    const wanted = (existing: readonly Subscription[]): Wanted => {
+      const names = wantedNames(element['subscription-mode'], existing);
+      return wantedOf(element, options, names, ports);
+    };
     const keeper = startSubscriptionKeeper({
       client: client.value,
       logger,
-      wanted: () => wantedOf(element, options, ports),
+      wanted,
       peerNames: () => peerNames(options),
       syncIntervalMs: timerMs(element['subscriptions-sync-interval']),
       startupTimeoutMs: timerMs(element['startup-timeout']),
       now: options.now,
       async prepare({ databases, existing }) {
         if (element['subscription-protocol'] !== 'udp') return;
-        const { name } = wantedOf(element, options, ports);
-        const own = existing.filter((subscription) => subscription.name === name);
+        const own = ownFirst(existing, wanted(existing));
         const buffers = { bufferPackets: element['udp-buffer'], readBufferBytes: element['udp-read-buffer'] };
         const udp = { ...options.udp, ...buffers, logger };
-        // Each database and retention policy pair needs its own port, because datagrams do not name their destination.
-        for (const { db, rp } of databases) {
-          const key = `${element.name}\u0000${placeKey(db, rp)}`;
-          const [destination = ''] = own.find((one) => one.db === db && one.rp === rp)?.destinations ?? [];
-          const listener =
-            listeners.get(key) ??
-            openAgain(element['udp-bind'], portOf(destination), { ...udp, database: db, retentionPolicy: rp });
-          listeners.set(key, listener);
-          const opened = await listener;
-          if (opened.ok) ports.set(placeKey(db, rp), opened.value.port);
-          else logger.error('failed to start UDP listener', ['err', opened.error]);
-        }
+        await listenForUdp({ element, udp, listeners, ports }, databases, own);
       },
     });
     keepers.set(element.name, keeper);
@@ -116,9 +115,41 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
       await Promise.all([...keepers.values()].map((keeper) => keeper.sync()));
     },
     count: () => [...keepers.values()].reduce((sum, keeper) => sum + keeper.count(), 0),
-    warnings: () => [...plainToTls(options), ...[...watches, ...keepers.values()].flatMap((one) => one.warnings())],
+    warnings: () => [
+      ...sharedSubscriptions(options, keepers),
+      ...plainToTls(options),
+      ...[...watches, ...keepers.values()].flatMap((one) => one.warnings()),
+    ],
     close,
   };
+}
+
+interface UdpSubscriber {
+  readonly element: Element;
+  readonly udp: Omit<UdpListenerOptions, 'database' | 'retentionPolicy'>;
+  /** Those of all elements. */
+  readonly listeners: Map<string, Promise<Result<PointListener, string>>>;
+  /** The port of each database and retention policy. */
+  readonly ports: Map<string, number>;
+}
+
+/** Each database and retention policy pair needs its own port, because datagrams do not name their destination. */
+async function listenForUdp(
+  { element, udp, listeners, ports }: UdpSubscriber,
+  databases: InfluxState['databases'],
+  own: readonly Subscription[],
+): Promise<void> {
+  for (const { db, rp } of databases) {
+    const key = `${element.name}\u0000${placeKey(db, rp)}`;
+    const [destination = ''] = own.find((one) => one.db === db && one.rp === rp)?.destinations ?? [];
+    const listener =
+      listeners.get(key) ??
+      openAgain(element['udp-bind'], portOf(destination), { ...udp, database: db, retentionPolicy: rp });
+    listeners.set(key, listener);
+    const opened = await listener;
+    if (opened.ok) ports.set(placeKey(db, rp), opened.value.port);
+    else udp.logger.error('failed to start UDP listener', ['err', opened.error]);
+  }
 }
 
 /**
@@ -172,11 +203,41 @@ function plainToTls(options: KeepersOptions): readonly Warning[] {
 
 function peerNames({ member }: KeepersOptions): readonly string[] | null {
   const peers = member.clusterView().members.filter(({ id }) => id !== member.memberId);
-  return peers.every(({ status }) => status === 'alive') ? peers.map(({ id }) => `kapacitor-${id}`) : null;
+  return peers.every(({ status }) => status === 'alive') ? peers.map(({ id }) => namePrefix + id) : null;
 }
 
-function wantedOf(element: Element, options: KeepersOptions, udpPorts: ReadonlyMap<string, number>): Wanted {
-  const { member } = options;
+/** This member's subscriptions, followed by those that they will replace. */
+function ownFirst(existing: readonly Subscription[], { name, formerNames }: Names): readonly Subscription[] {
+  const current = existing.filter((subscription) => subscription.name === name);
+  return [...current, ...existing.filter((subscription) => formerNames.has(subscription.name))];
+}
+
+/** Warns while this member shares its subscription with the others, because only one of them gets each point (rule D4). */
+function sharedSubscriptions(
+  options: KeepersOptions,
+  keepers: ReadonlyMap<string, SubscriptionKeeper>,
+): readonly Warning[] {
+  if (!isInCluster(options.member)) return [];
+  const sharedName = namePrefix + options.member.clusterId();
+  const sharing = options.config().influxdb.filter(({ name }) => keepers.get(name)?.name() === sharedName);
+  if (sharing.length === 0) return [];
+
+  const names = sharing.map(({ name }) => JSON.stringify(name)).join(', ');
+  if (sharing.some((element) => element['subscription-mode'] === 'cluster')) {
+    const advice = ': delete that line, because each member of a cluster needs its own subscription';
+    return [warning('subscription-shared', [names], `[[influxdb]] ${names} subscription-mode = "cluster"`, advice)];
+  }
+  const summary = `the members share one subscription to the InfluxDB ${names}`;
+  const advice = `: each gets its own once all run ${releaseOf(since.ownSubscriptions)} or later`;
+  return [warning('subscription-shared', [names], summary, advice)];
+}
+
+function wantedOf(
+  element: Element,
+  options: KeepersOptions,
+  names: Names,
+  udpPorts: ReadonlyMap<string, number>,
+): Wanted {
   const config = options.config();
   const host = element['kapacitor-hostname'] === '' ? config.hostname : element['kapacitor-hostname'];
   const protocol = element['subscription-protocol'] || (isSentToTls(element, options) ? 'https' : 'http');
@@ -184,7 +245,7 @@ function wantedOf(element: Element, options: KeepersOptions, udpPorts: ReadonlyM
   const path = encodeURI(element['subscription-path']).replace(/^(?=[^/])/, '/');
   const credentials = (db: string): string => (options.tokens ? `${subscriber}:${options.tokens.of(db)}@` : '');
   return {
-    name: `kapacitor-${element['subscription-mode'] === 'server' ? member.memberId : member.clusterId()}`,
+    ...names,
     destination: (db, rp) =>
       protocol === 'udp'
         ? `udp://${formatHostPort(host, udpPorts.get(placeKey(db, rp)) ?? 0)}`

@@ -5,6 +5,16 @@ import { createLog } from '../log/log.ts';
 import type { InfluxClient, InfluxSeries } from './influx-client.ts';
 import { startSubscriptionKeeper } from './subscription-keeper.ts';
 
+const quiet = { info: () => undefined, error: expect.unreachable };
+const wantedAs = (name: string) => ({
+  name,
+  formerNames: new Set<string>(),
+  destination: () => 'http://a:9092',
+  ownsAddress: true,
+  included: {},
+  excluded: {},
+});
+
 test('a call during a check causes another check, which sees what has changed since', async () => {
   const statements: string[] = [];
   const rows: Readonly<Record<string, InfluxSeries>> = {
@@ -13,6 +23,10 @@ test('a call during a check causes another check, which sees what has changed si
   };
   const query: InfluxClient['query'] = (statement) => {
     statements.push(statement);
+    if (statement.startsWith('CREATE')) {
+      clusterId = 'joined';
+      synced ??= keeper.sync();
+    }
     const series = rows[statement];
     return Promise.resolve(ok(series === undefined ? [] : [series]));
   };
@@ -20,17 +34,8 @@ test('a call during a check causes another check, which sees what has changed si
   let synced: Promise<unknown> | undefined;
   const keeper = startSubscriptionKeeper({
     client: { query } as InfluxClient,
-    logger: createLog({
-      sink: { write: () => undefined, close: () => Promise.resolve() },
-      level: 'info',
-      now: () => 0,
-    }),
-    wanted: () => {
-      const name = `kapacitor-${clusterId}`;
-      clusterId = 'joined';
-      synced ??= keeper.sync();
-      return { name, destination: () => 'http://127.0.0.1:9092', ownsAddress: true, included: {}, excluded: {} };
-    },
+    wanted: () => wantedAs(`kapacitor-${clusterId}`),
+    logger: quiet,
     syncIntervalMs: 60_000,
     startupTimeoutMs: 0,
     now: () => 0,
@@ -39,6 +44,27 @@ test('a call during a check causes another check, which sees what has changed si
   await expect.poll(() => synced, { timeout: 10_000 }).toBeDefined();
   await synced;
   expect(statements).toContainEqual(expect.stringContaining('CREATE SUBSCRIPTION "kapacitor-joined"'));
+});
+
+test('switches to another name by itself, long before the next check is due', async () => {
+  const statements: string[] = [];
+  const query = async (statement: string) => {
+    statements.push(statement);
+    return ok(/DATABASES|POLICIES/.test(statement) ? [{ name: '', columns: ['name'], values: [['d']] }] : []);
+  };
+  let name = 'shared';
+  const keeper = startSubscriptionKeeper({
+    client: { query },
+    logger: quiet,
+    wanted: () => wantedAs(name),
+    syncIntervalMs: 600_000,
+    now: () => 0,
+  });
+  onTestFinished(() => keeper.close());
+  await keeper.sync();
+
+  name = 'own';
+  await expect.poll(() => statements.at(-1), { timeout: 10_000 }).toContain('CREATE SUBSCRIPTION "own"');
 });
 
 test.for(['not implemented: SHOW SUBSCRIPTIONS', 'error in InfluxQL statement: parsing error: invalid SHOW statement'])(

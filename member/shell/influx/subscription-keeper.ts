@@ -17,6 +17,8 @@ export interface SubscriptionKeeper {
   sync(): Promise<Result<void, string>>;
   /** Number of this member's subscriptions at the last check. */
   count(): number;
+  /** The name that this member's subscriptions should have. */
+  name(): string;
   /** Warnings from the last check about problems that make this member receive no points, or the same ones twice. */
   warnings(): readonly Warning[];
   close(): void;
@@ -25,11 +27,8 @@ export interface SubscriptionKeeper {
 export interface KeeperOptions {
   readonly client: InfluxClient;
   readonly logger: Logger;
-  /**
-   * Returns the required subscriptions. Called before every check, because the subscription name depends on the
-   * cluster's ID, which can change.
-   */
-  readonly wanted: () => Wanted;
+  /** Returns the required subscriptions. Their name can change at any time, and the keeper then checks them again. */
+  readonly wanted: (existing: readonly Subscription[]) => Wanted;
   /** The names of the other members' subscriptions. Null while one is away, because InfluxDB then drops its writes. */
   readonly peerNames: () => readonly string[] | null;
   readonly syncIntervalMs: number;
@@ -53,37 +52,18 @@ const noSubscriptions = warning(
 
 const firstPauseMs = 250;
 const longestPauseMs = 5_000;
+const namePollMs = 500;
 
 export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKeeper {
-  const { client, logger, now } = options;
+  const { logger, now } = options;
   const startedAt = now();
-  const done = new Set<string>();
-  const drops = watchDrops(options);
-  let count = 0;
-  let foreign: readonly Subscription[] = [];
+  const links = new Links(options);
   let pauseMs = firstPauseMs;
   let timer: NodeJS.Timeout | undefined;
   let isClosed = false;
   let hasLinked = false;
   let isUnsupported = false;
 
-  const look = async (): Promise<Result<void, string>> => {
-    const state = await readState(client);
-    await drops.read(state.ok ? state.value.existing : []);
-    if (!state.ok) return state;
-    await options.prepare?.(state.value);
-    const plan = planSubscriptions(state.value.existing, state.value.databases, options.wanted(), done);
-    for (const statement of plan.statements) {
-      const ran = await client.query(statement);
-      if (!ran.ok) return err(`${statement}: ${ran.error}`);
-      done.add(statement);
-      logger.info('changed subscription', ['statement', hidePasswords(statement)]);
-    }
-    count = plan.subscribed.length;
-    logNew(logger, plan.foreign, foreign);
-    foreign = plan.foreign;
-    return ok(undefined);
-  };
   const settle = (result: Result<void, string>): void => {
     const wasUnsupported = isUnsupported;
     isUnsupported = !result.ok && lacksSubscriptions(result.error);
@@ -92,7 +72,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
       return schedule(options.syncIntervalMs);
     }
     if (result.ok) {
-      if (!hasLinked) logger.info('linked subscriptions', ['count', count]);
+      if (!hasLinked) logger.info('linked subscriptions', ['count', links.count]);
       hasLinked = true;
       pauseMs = firstPauseMs;
       return schedule(options.syncIntervalMs);
@@ -104,7 +84,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
   const sync = oneAtATime(async () => {
     clearTimeout(timer);
     if (isClosed) return ok(undefined);
-    const result = await look();
+    const result = await links.check();
     if (!isClosed) settle(result);
     return result;
   });
@@ -113,16 +93,79 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
     timer = setTimeout(() => void sync(), delayMs);
   };
   void sync();
+  // The name follows the cluster's version, which rises without an event.
+  const nameTimer = setInterval(() => {
+    if (links.takeNameChange()) void sync();
+  }, namePollMs);
 
   return {
     sync,
-    count: () => count,
-    warnings: () => (isUnsupported ? [noSubscriptions] : [...foreign.map(describeForeign), ...drops.warnings()]),
+    name: () => links.name(),
+    count: () => links.count,
+    warnings: () => (isUnsupported ? [noSubscriptions] : links.warnings()),
     close() {
       isClosed = true;
+      clearInterval(nameTimer);
       clearTimeout(timer);
     },
   };
+}
+
+/** Checks and corrects the subscriptions, and remembers what the last check has found. */
+class Links {
+  count = 0;
+  readonly #options: KeeperOptions;
+  readonly #drops: ReturnType<typeof watchDrops>;
+  readonly #done = new Set<string>();
+  #existing: readonly Subscription[] = [];
+  #foreign: readonly Subscription[] = [];
+  #checkedName: string;
+
+  constructor(options: KeeperOptions) {
+    this.#options = options;
+    this.#drops = watchDrops(options);
+    this.#checkedName = this.name();
+  }
+
+  name(): string {
+    return this.#options.wanted(this.#existing).name;
+  }
+
+  /** True once for each change of the name that no check has seen. */
+  takeNameChange(): boolean {
+    const before = this.#checkedName;
+    this.#checkedName = this.name();
+    return this.#checkedName !== before;
+  }
+
+  async check(): Promise<Result<void, string>> {
+    const { client, logger } = this.#options;
+    const state = await readState(client);
+    await this.#drops.read(state.ok ? state.value.existing : []);
+    if (!state.ok) return state;
+
+    const { existing, databases } = state.value;
+    this.#existing = existing;
+    await this.#options.prepare?.(state.value);
+    const wanted = this.#options.wanted(existing);
+    this.#checkedName = wanted.name;
+
+    const plan = planSubscriptions(existing, databases, wanted, this.#done);
+    for (const statement of plan.statements) {
+      const ran = await client.query(statement);
+      if (!ran.ok) return err(`${statement}: ${ran.error}`);
+      this.#done.add(statement);
+      logger.info('changed subscription', ['statement', hidePasswords(statement)]);
+    }
+    this.count = plan.subscribed.length;
+    logNew(logger, plan.foreign, this.#foreign);
+    this.#foreign = plan.foreign;
+    return ok(undefined);
+  }
+
+  warnings(): readonly Warning[] {
+    return [...this.#foreign.map(describeForeign), ...this.#drops.warnings()];
+  }
 }
 
 function watchDrops({ client, wanted, peerNames }: KeeperOptions) {
@@ -130,7 +173,8 @@ function watchDrops({ client, wanted, peerNames }: KeeperOptions) {
   let hasOthers = false;
   return {
     async read(existing: readonly Subscription[]): Promise<void> {
-      const own = existing.find(({ name }) => name === wanted().name);
+      const ownName = wanted(existing).name;
+      const own = existing.find(({ name }) => name === ownName);
       const peers = own === undefined ? null : peerNames();
       if (peers === null) return dropped.take([]);
       // A proxy may refuse this statement. The subscriptions must be kept all the same.

@@ -3,6 +3,7 @@ import { planSubscriptions, type Wanted } from './subscription-plan.ts';
 
 const wanted: Wanted = {
   name: 'kapacitor-m1',
+  formerNames: new Set(['kapacitor-m1', 'kapacitor-c']),
   destination: () => 'http://127.0.0.1:9092',
   ownsAddress: true,
   included: {},
@@ -52,6 +53,26 @@ test("drops another member's subscription to this address, but only reports it i
   expect(remote).toMatchObject({ statements: [], foreign: existing.slice(1) });
   const elsewhere = [to('kapacitor-m1', 'http://127.0.0.1:9092'), to(name, 'http://127.0.0.1:9192')];
   expect(planSubscriptions(elsewhere, [{ db: 'd', rp: 'r' }], wanted).statements).toEqual([]);
+});
+
+test('drops the shared subscription of each database right after it has created its own', () => {
+  const databases = ['a', 'b'].map((db) => ({ db, rp: 'r' }));
+  const shared = databases.map((place) => ({ ...place, name: 'kapacitor-c', destinations: ['http://127.0.0.1:9092'] }));
+  const statements = [
+    create('"a"."r"'),
+    'DROP SUBSCRIPTION "kapacitor-c" ON "a"."r"',
+    create('"b"."r"'),
+    'DROP SUBSCRIPTION "kapacitor-c" ON "b"."r"',
+  ];
+
+  // While they shared it, members have dropped it many times.
+  const plan = planSubscriptions(shared, databases, { ...wanted, ownsAddress: false }, new Set(statements));
+  expect(plan).toMatchObject({ statements, foreign: [] });
+});
+
+test('leaves the shared subscription to the member that it sends to', () => {
+  const shared = [{ db: 'd', rp: 'r', name: 'kapacitor-c', destinations: ['http://127.0.0.1:9192'] }];
+  expect(planSubscriptions(shared, [{ db: 'd', rp: 'r' }], wanted).statements).toEqual([create('"d"."r"')]);
 });
 
 test('replaces a subscription that has another destination', () => {

@@ -6,6 +6,7 @@ import { quoteName } from '../../base/influx-schema.ts';
 import { quoteText } from '../../influx/influxql/print.ts';
 import { isUuid } from '../../base/ids.ts';
 import type { Dbrp } from '../../pipeline/task-types.ts';
+import { namePrefix, type Names } from './subscription-name.ts';
 
 export interface Subscription {
   readonly db: string;
@@ -14,12 +15,7 @@ export interface Subscription {
   readonly destinations: readonly string[];
 }
 
-export interface Wanted {
-  /**
-   * The subscription name: `kapacitor-` followed by the member's ID (mode `server`) or the cluster's ID (mode
-   * `cluster`).
-   */
-  readonly name: string;
+export interface Wanted extends Names {
   /** The address to which InfluxDB must send the points of this database and retention policy. */
   readonly destination: (db: string, rp: string) => string;
   /**
@@ -40,8 +36,6 @@ export interface SubscriptionPlan {
   readonly subscribed: readonly Dbrp[];
 }
 
-const namePrefix = 'kapacitor-';
-
 /**
  * Plans the statements that give this member the subscriptions it needs. Subscriptions not named `wanted.name` belong
  * to other programs or members, and are left alone.
@@ -50,6 +44,9 @@ const namePrefix = 'kapacitor-';
  * exists, because its machine was replaced or its data folder was emptied. Its subscription would deliver every point
  * twice, so it is dropped, but only once (`done` holds the statements that have already run). If it reappears, the
  * other member is still running, and one of the two members has the wrong address.
+ *
+ * A subscription is dropped right after the one that replaces it has been created. So no point is lost, and only a
+ * write between the two statements arrives twice.
  */
 export function planSubscriptions(
   existing: readonly Subscription[],
@@ -58,7 +55,7 @@ export function planSubscriptions(
   done: ReadonlySet<string> = new Set(),
 ): SubscriptionPlan {
   const statements: string[] = [];
-  const outdated: string[] = [];
+  const outdated: Subscription[] = [];
   const foreign: Subscription[] = [];
   const kept = new Set<string>();
   for (const subscription of existing) {
@@ -67,8 +64,8 @@ export function planSubscriptions(
       const own = addressOf(wanted.destination(db, rp));
       if (!destinations.some((destination) => addressOf(destination) === own)) continue;
       const isMembers = name.startsWith(namePrefix) && isUuid(name.slice(namePrefix.length));
-      const drop = dropStatement(subscription);
-      if (wanted.ownsAddress && isMembers && !done.has(drop)) outdated.push(drop);
+      const isLeftBehind = wanted.ownsAddress && isMembers && !done.has(dropStatement(subscription));
+      if (isLeftBehind || wanted.formerNames.has(name)) outdated.push(subscription);
       else foreign.push(subscription);
       continue;
     }
@@ -76,15 +73,17 @@ export function planSubscriptions(
     if (isRight && isWanted(db, rp, wanted)) kept.add(placeKey(db, rp));
     else statements.push(dropStatement(subscription));
   }
-  const subscribed = databases.filter(({ db, rp }) => isWanted(db, rp, wanted));
-  for (const { db, rp } of subscribed) {
-    if (kept.has(placeKey(db, rp))) continue;
-    const destination = quoteText(wanted.destination(db, rp));
-    statements.push(
-      `CREATE SUBSCRIPTION ${quoteName(wanted.name)} ON ${quoteName(db)}.${quoteName(rp)} DESTINATIONS ANY ${destination}`,
-    );
+  for (const { db, rp } of databases) {
+    if (isWanted(db, rp, wanted) && !kept.has(placeKey(db, rp))) statements.push(createStatement(db, rp, wanted));
+    const replaced = outdated.filter((subscription) => subscription.db === db && subscription.rp === rp);
+    statements.push(...replaced.map(dropStatement));
   }
-  return { statements: [...statements, ...outdated], foreign, subscribed };
+  return { statements, foreign, subscribed: databases.filter(({ db, rp }) => isWanted(db, rp, wanted)) };
+}
+
+function createStatement(db: string, rp: string, { name, destination }: Wanted): string {
+  const place = `${quoteName(db)}.${quoteName(rp)}`;
+  return `CREATE SUBSCRIPTION ${quoteName(name)} ON ${place} DESTINATIONS ANY ${quoteText(destination(db, rp))}`;
 }
 
 export function dropStatement({ db, rp, name }: Subscription): string {

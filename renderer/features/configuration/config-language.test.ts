@@ -20,7 +20,7 @@ test('offers the values of an option that has only a few', () => {
   const levels = ['"DEBUG"', '"INFO"', '"ERROR"'];
   expect(offered('[logging]\n  level = |')).toEqual([levels, '[logging]\n  level = "DEBUG"']);
   expect(offered('[logging]\n  level = "I|NFO"')).toEqual([levels, '[logging]\n  level = "DEBUG"']);
-  expect(offered('[[influxdb]]\nsubscription-mode = "|"')[0]).toEqual(['"cluster"', '"server"']);
+  expect(offered('[[influxdb]]\nsubscription-mode = "|"')[0]).toEqual(['"auto"', '"cluster"', '"server"']);
   expect(offered('[smtp]\nenabled = f|')[0]).toEqual(['true', 'false']);
   expect(offered('[smtp]\nhost = |')[0]).toEqual([]);
 });
