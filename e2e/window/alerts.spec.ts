@@ -49,7 +49,7 @@ test('a test alert is sent to its topic and delivered once', async ({ lab }) => 
   await menu.getByRole('menuitem', { name: 'Members' }).click();
 });
 
-test('each member that runs the inline example delivers its alert: three deliveries', async ({ lab }) => {
+test('three members run the inline example, and one of them delivers its alert', async ({ lab }) => {
   await lab.openDock('Terminals');
   for (const name of ['kapacitor-1', 'kapacitor-2', 'kapacitor-3']) await lab.terminals.expectPrompt(name);
   await lab.terminals.typeToAll('kapacitor enable cpu_inline', ['kapacitor-1', 'kapacitor-2', 'kapacitor-3']);
@@ -58,17 +58,7 @@ test('each member that runs the inline example delivers its alert: three deliver
   await lab.goTo('Alerts');
   await lab.runFromPalette('raise web-05', 'Raise an alert for web-05');
   const option = await lab.alerts.choose('CRITICAL', 'cpu_inline:web-05');
-  await expect(option).toContainText('delivered 3 times', { timeout: 20_000 });
-  await expect(lab.alerts.detail.getByText('inline handler, one per member')).toBeVisible();
-  await expect(lab.alerts.outcome).toContainText('Delivered three times');
-  await expect(async () => {
-    const rows = await lab.alerts.rows();
-    expect(
-      rows
-        .filter((row) => row.at(-1) === 'delivered')
-        .map(([, member]) => member)
-        .toSorted(),
-    ).toEqual(['kapacitor-1', 'kapacitor-2', 'kapacitor-3']);
-  }).toPass({ timeout: 15_000 });
+  await expect(option).toContainText('delivered once', { timeout: 20_000 });
+  await expect(lab.alerts.outcome).toContainText(/^Delivered once, by kapacitor-\d/);
   await lab.runFromPalette('end web-05', 'End the alert for web-05');
 });

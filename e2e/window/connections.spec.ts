@@ -117,7 +117,6 @@ test('tasks, handlers and alert services run in a new lab, and nobody is paged',
   await expect(copy.getByRole('checkbox', { name: 'cpu_high' })).toBeChecked();
   await expect(copy.getByRole('checkbox', { name: 'httppost/pager' })).toBeChecked();
   await expect(copy).toContainText('config slack/ops: url');
-  await copy.getByRole('checkbox', { name: 'Handlers in scripts page once' }).click();
   await copy.getByRole('button', { name: 'Copy into a new lab' }).click();
   const done = page.getByRole('dialog', { name: / is ready$/ });
   await expect(done).toContainText('Configuration 3', { timeout: 150_000 });

@@ -30,7 +30,7 @@ const syntax = defineSyntax({
     lab: repeated('lab', 'NAME', 'the lab to copy into; it is started if it is not running (default: a new lab)', ok),
     sharesScriptHandlers: flag(
       'share-script-handlers',
-      "set this option on the lab's members, so that handlers in scripts page once",
+      'switch this option back on in a lab that has it off, so that handlers in scripts page once',
     ),
     isJson: jsonFlag,
   },

@@ -9,7 +9,8 @@ export const sharingSetting = { member: 'all', key: path, value: true };
 
 /** The changed file, or null if the member already has that value. */
 export function withSharing({ file, values }: Pick<MemberConfigFile, 'file' | 'values'>, isOn: boolean): string | null {
-  return (values[path]?.text === 'true') === isOn ? null : withTomlChange(file, { path, value: isOn ? 'true' : null });
+  const isOnNow = values[path]?.text !== 'false';
+  return isOnNow === isOn ? null : withTomlChange(file, { path, value: isOn ? null : 'false' });
 }
 
 export const shareTasksPath = 'cluster.share-tasks';

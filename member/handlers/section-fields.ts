@@ -7,7 +7,7 @@ export const global = {
   global: bool('Sends the alerts of every task here, even if its script does not name this service.', false, {
     tradeOff: {
       gain: 'No alert is forgotten.',
-      price: 'Without share-script-handlers, every member that runs a task sends its own copy.',
+      price: 'With share-script-handlers off, every member that runs a task sends its own copy.',
     },
   }),
 } as const;

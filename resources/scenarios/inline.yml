@@ -9,7 +9,8 @@ steps:
   - title: Two tasks, one alert
     text: >-
       Both tasks watch the same data on every member. cpu_high publishes to the topic cpu-alerts. cpu_inline sends its
-      alerts by itself, with .post() in the script.
+      alerts by itself, with .post() in the script. The members restart with share-script-handlers = false, so that they
+      behave like Kapacitor Enterprise.
     notes: >-
       Show the last line of both scripts on the Tasks screen: .topic('cpu-alerts') versus .post(…). Many scripts that
       were written for a single Kapacitor have inline handlers. Ask what will happen when such a script runs on every
@@ -36,7 +37,7 @@ steps:
       handler knows nothing about the cluster.
     notes: >-
       Count them in the Inbox below the map. This is not a fault: InfluxData's Kapacitor does the same. To get one alert,
-      set the option that the last step shows, or move the handler from the script to a topic.
+      keep the default that the last step shows, or move the handler from the script to a topic.
     do:
       - incident: { host: web-03, kind: hot }
       - wait: { is: delivered, event: 'cpu_high:web-03', level: CRITICAL, by: ['{first}'] }
@@ -89,8 +90,8 @@ steps:
 
   - title: One page, without editing the script
     text: >-
-      The members restart with share-script-handlers = true, and the inline alert arrives once too. Only Kapacitor Lab's
-      members have this option; Kapacitor Enterprise does not.
+      The members restart with share-script-handlers = true, which is their default, and the inline alert arrives once
+      too. Only Kapacitor Lab's members have this option; Kapacitor Enterprise does not.
     notes: >-
       The option is in the section [alert]. The members that run the same script now take turns, like the owners of a
       topic. That suits rules from Chronograf, which always have their handlers in the script.

@@ -33,8 +33,8 @@ function changedIn(file: string): ReturnType<typeof changedOptions> {
 }
 
 test('a profile keeps shared handlers', () => {
-  expect(changedIn(`${smallest}\n[alert]\nshare-script-handlers = true`)).toEqual({
-    options: { 'alert.share-script-handlers': true },
+  expect(changedIn(`${smallest}\n[alert]\nshare-script-handlers = false`)).toEqual({
+    options: { 'alert.share-script-handlers': false },
     leftOut: [],
   });
 });

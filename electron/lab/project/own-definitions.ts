@@ -7,10 +7,13 @@ import type { Samples } from '../data/samples.ts';
 
 type Task = Definitions['tasks'][number] | Samples['tasks'][number];
 
-/** The parts of a task that show whether it was edited. A member formats a script, and adds a description to each var. */
+/**
+ * The parts of a task that show whether it was edited. A member formats a script, and adds a description to each var.
+ * A sample's first comment may be that of an earlier release.
+ */
 const comparedParts = ({ id, script, status, dbrps, vars = {} }: Task) => [
   id,
-  script.replace(/\s/g, ''),
+  script.replace(/^\/\/.*|\s/g, ''),
   status,
   dbrps,
   Object.entries(vars).map(([name, { value }]) => [name, value]),

@@ -149,13 +149,16 @@ describe('a check', () => {
   });
 
   it.each(traps)('finds %s in %s', (rule, script, without) => {
-    expect(rules(script)).toEqual([rule]);
-    expect(rules(without ?? fixed(script))).toEqual([]);
+    const members = { sharesHandlers: rule !== 'inline-handler' };
+    expect(rules(script, members)).toEqual([rule]);
+    expect(rules(without ?? fixed(script), members)).toEqual([]);
   });
 
   it('wants aligned windows before the handlers of a script, if members share them', () => {
     const script = `${cpu}|window().period(1m).every(1m)|alert().slack()`;
-    expect([rules(script, { sharesHandlers: true }), rules(script)]).toEqual([['unaligned'], ['inline-handler']]);
+    expect(rules(script)).toEqual(['unaligned']);
+    expect(rules(script, { sharesHandlers: false })).toEqual(['inline-handler']);
+    expect(rules(script, { original: '1.5' })).toEqual(['inline-handler']);
   });
 
   it.each([
@@ -198,7 +201,7 @@ describe('a check', () => {
           ({ rule }) => `${file.replaceAll('\\', '/')} ${rule}`,
         ),
       );
-    expect(found.toSorted()).toEqual(['cpu_inline.tick inline-handler', 'error-rate/script.tick silent-parent']);
+    expect(found.toSorted()).toEqual(['error-rate/script.tick silent-parent']);
   });
 
   it.each([

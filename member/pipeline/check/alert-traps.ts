@@ -8,7 +8,7 @@ import { compileTemplate, detailsFunctions, renderTemplate } from '../../templat
 import { anyMap, goStruct } from '../../template/value.ts';
 import { AlertNode } from '../nodes/alert/alert.ts';
 import { topicProblem } from '../nodes/alert/definition/topic-problem.ts';
-import { insertion, later, warning, type Checked, type Finding, type Fix } from './finding.ts';
+import { insertion, later, sharesHandlers, warning, type Checked, type Finding, type Fix } from './finding.ts';
 import { ungroupedIdTags } from './group-traps.ts';
 import { levelTraps } from './level-traps.ts';
 import type { Shape } from './shapes.ts';
@@ -75,7 +75,7 @@ function* handlerTraps(node: AlertNode, { text, spanOf, options }: Checked): Gen
       text.property(spanOf(node), 'topic')?.name ?? spanOf(node),
       `A new task is refused, because ${unfit}.`,
     );
-  if (options.isCluster === true && options.sharesHandlers !== true && inline !== undefined)
+  if (options.isCluster === true && !sharesHandlers(options) && inline !== undefined)
     yield warning(
       'inline-handler',
       text.property(spanOf(node), inline.kind === 'smtp' ? 'email' : inline.kind)?.name ?? spanOf(node),

@@ -47,7 +47,7 @@ export interface CheckOptions {
   readonly names?: DataNames;
   /** True if several members will run the script. */
   readonly isCluster?: boolean;
-  /** True if those members have `share-script-handlers` set. */
+  /** Whether those members have `share-script-handlers` on. Undefined means their default. */
   readonly sharesHandlers?: boolean | undefined;
   /** The topics that have handlers. */
   readonly handledTopics?: readonly string[];
@@ -66,6 +66,11 @@ export interface Checked {
   readonly inputOf: (node: PipelineNode) => Shape;
   /** The name in the call that creates a node. */
   readonly spanOf: (node: PipelineNode) => Span;
+}
+
+/** Our members share the handlers in scripts by default. InfluxData's Kapacitor never does. */
+export function sharesHandlers(options: CheckOptions): boolean {
+  return options.sharesHandlers ?? options.original === undefined;
 }
 
 export function warning(rule: string, { from, to }: Span, message: string, fix?: Fix): Finding {

@@ -39,12 +39,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
   const target = copy.into === '' ? 'a new lab' : copy.into;
   // The `kapacitor-lab copy` command always copies everything, so it is only shown while every item is ticked.
   const isAll = contents?.items.every((item) => item.problem !== null || chosen.has(keyOf(item))) === true;
-  const words = [
-    '--from',
-    from,
-    ...(copy.into === '' ? [] : ['--lab', copy.into]),
-    ...(copy.isSharing ? ['--share-script-handlers'] : []),
-  ];
+  const words = ['--from', from, ...(copy.into === '' ? [] : ['--lab', copy.into])];
   return (
     <Dialog
       label={`Copy ${from} into a lab`}
@@ -89,20 +84,6 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
               <b>Nobody will be paged.</b> All alerts from this lab go to its inbox instead.
             </span>
           </p>
-          <div>
-            <CheckField
-              label="Handlers in scripts page once"
-              isOn={copy.isSharing}
-              isOff={isBusy}
-              onChange={copy.setSharing}
-            >
-              <b className="font-[550]">Handlers in scripts page once</b>
-            </CheckField>
-            <p className="text-ink-2">
-              Sets share-script-handlers on the lab’s members. Without it, each member sends these alerts. InfluxData’s
-              Kapacitor has no such option.
-            </p>
-          </div>
           {contents !== null && contents.secrets.length > 0 && <Secrets from={from} secrets={contents.secrets} />}
           <div>
             <h3 className="mb-1 text-ink-3">Not copied</h3>
@@ -141,7 +122,6 @@ function useCopy(from: string) {
   const [contents, setContents] = useState<ClusterContents | null>(null);
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const [into, setInto] = useState('');
-  const [isSharing, setSharing] = useState(false);
   const [error, setError] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [done, setDone] = useState<{ readonly lab: string; readonly result: CopyResult } | null>(null);
@@ -162,8 +142,6 @@ function useCopy(from: string) {
     chosen,
     into,
     setInto,
-    isSharing,
-    setSharing,
     error,
     isBusy,
     done,
@@ -186,7 +164,6 @@ function useCopy(from: string) {
         name: from,
         into: into === '' ? null : into,
         items: items.map(({ kind, id, topic }) => ({ kind, id, topic })),
-        ...(isSharing && { sharesScriptHandlers: true }),
       });
       setBusy(false);
       if (answer.ok) setDone(answer.value);

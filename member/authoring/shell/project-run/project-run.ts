@@ -91,7 +91,7 @@ export class ProjectRun {
       process,
       hostname: 'localhost',
       zone: this.#zone,
-      sharesHandler: (kind) => project.sharesHandlers === true && !perMemberKinds.includes(kind),
+      sharesHandler: (kind) => project.sharesHandlers !== false && !perMemberKinds.includes(kind),
       alerts: {
         ...port,
         publish(publication) {
