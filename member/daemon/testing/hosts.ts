@@ -2,10 +2,11 @@
  * Simulated hosts for tests: network namespaces on one bridge, each with its own host name resolution. Creating them
  * requires root.
  */
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
 import { until } from '../../shell/testing/until.ts';
 import { MemberApi } from './member-api.ts';
 
@@ -16,6 +17,10 @@ export interface Host {
   readonly name: string;
   readonly address: string;
   readonly api: MemberApi;
+  /** The path of the member's kapacitor.conf. */
+  readonly config: string;
+  /** Runs a command line on this host, such as `kapacitorctl member list`, and returns what it has printed. */
+  run(line: string): Promise<string>;
   /** The log of the member on this host. */
   log(): string;
   /** Starts a member, reusing the data of the previous member on this host. `settings` holds environment variables. */
@@ -27,6 +32,8 @@ export interface Host {
 
 export interface Hosts {
   readonly hosts: readonly Host[];
+  /** The address at which the hosts reach the test's own servers. */
+  readonly gateway: string;
   dispose(): Promise<void>;
 }
 
@@ -44,6 +51,7 @@ export function makeHosts(program: string, names: readonly string[]): Hosts {
   const hosts = names.map((name) => makeHost({ name, addresses, bridge, program, dir: join(dir, name) }));
   return {
     hosts,
+    gateway: `${subnet}.254`,
     async dispose() {
       await Promise.all(hosts.map((host) => host.end('SIGKILL')));
       ip(`link delete ${bridge}`, ...names.map((name) => `netns delete ${bridge}-${name}`));
@@ -62,7 +70,8 @@ interface HostOptions {
 
 function makeHost({ name, addresses, bridge, program, dir }: HostOptions): Host {
   const namespace = `${bridge}-${name}`;
-  const link = `${bridge}${name}`;
+  // A link's name has at most 15 characters.
+  const link = `${bridge}h${Object.keys(addresses).indexOf(name)}`;
   const address = addresses[name] ?? '';
   ip(
     `netns add ${namespace}`,
@@ -85,16 +94,24 @@ function makeHost({ name, addresses, bridge, program, dir }: HostOptions): Host 
     `hostname = "${name}"\ndata_dir = "${dir}"\n[storage]\nboltdb = "${dir}/kapacitor.db"\n[replay]\ndir = "${dir}/replay"\n[http]\nlog-enabled = false\n[[influxdb]]\nenabled = false\nname = "default"\n`,
   );
   const api = new MemberApi(`http://${address}:9092/kapacitor/v1`);
+  // `ip netns exec` creates a private mount namespace, so the bind mount disappears when the program exits.
+  const withNames = ['netns', 'exec', namespace, 'sh', '-c', 'mount --bind "$0" /etc/hosts && exec "$@"', names];
   let log = '';
   let end: Host['end'] = () => Promise.resolve(null);
   return {
     name,
     address,
     api,
+    config,
+    async run(line) {
+      const [command, ...args] = line.split(' ');
+      const script = join(dirname(program), `${command}.js`);
+      const env = { PATH: process.env['PATH'], HOME: dir };
+      const { stdout } = await promisify(execFile)('ip', [...withNames, process.execPath, script, ...args], { env });
+      return stdout;
+    },
     log: () => log,
     async start(settings = {}) {
-      // `ip netns exec` creates a private mount namespace, so the bind mount disappears when the member exits.
-      const withNames = ['netns', 'exec', namespace, 'sh', '-c', 'mount --bind "$0" /etc/hosts && exec "$@"', names];
       const child = spawn('ip', [...withNames, process.execPath, program, '-config', config], {
         stdio: ['ignore', 'ignore', 'pipe'],
         env: { ...process.env, ...settings },
