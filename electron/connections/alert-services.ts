@@ -11,7 +11,7 @@ import {
   updateConfigElement,
   updateConfigSection,
 } from '../../member/api/routes/config.ts';
-import { secretNames } from '../../member/base/secret-names.ts';
+import { isSecret } from '../../member/base/secret.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { isWireList, isWireObject, type WireValue } from '../../member/base/wire-value.ts';
 import {
@@ -24,7 +24,7 @@ import {
   type ShownSections,
 } from '../../member/config/config.ts';
 import { isUnavailable, type ApiClient } from '../../member/api/client.ts';
-import { placeholder } from '../../member/base/find-secrets.ts';
+import { placeholder, redacted } from '../../member/base/find-secrets.ts';
 import { failedCopy, combineCopies, type Copied, type CopyTarget } from '../deploy/write/copy.ts';
 import { namesFile, optionsBySection } from '../deploy/server/overrides.ts';
 import { cleanText, placeholderFor } from '../deploy/secrets.ts';
@@ -54,9 +54,6 @@ export interface Services {
   /** The other sections that are in use, each with the reason why it is not copied. */
   readonly others: readonly string[];
 }
-
-const redacted = '[REDACTED]';
-const secretOption = new RegExp(`(?:${secretNames})$`, 'i');
 
 /**
  * Reads a server's alert services, with placeholders for their secrets. With `keepsSecrets`, only the secrets that
@@ -156,8 +153,8 @@ function cleanOptions(section: string, shownOptions: readonly (readonly [string,
       if (isSet) dropped.push(`${name}: ${reason}`);
     } else if (keepsSecrets && typeof value !== 'boolean' && !JSON.stringify(value).includes(redacted)) {
       options[name] = value;
-    } else if (!field.secret && !secretOption.test(name)) {
-      options[name] = cleanValue(hideIn(value));
+    } else if (!field.secret && !(typeof value === 'string' && isSecret(name, value, 'definition'))) {
+      options[name] = cleanValue(hideIn(name, value));
       if (!isDeepStrictEqual(options[name], value)) secrets.push(name);
     } else if (isSet) {
       // The API reports only whether a secret is set. An enabled service still needs a valid value, so use a

@@ -17,6 +17,8 @@ export interface AllMembers {
   readonly isCluster: boolean;
   /** What a limited login gets instead of the definitions, from each member that limits it. */
   readonly limits: readonly string[];
+  /** True if a member is older than 1.0.0. */
+  readonly hasOlderDigests: boolean;
   readonly close: () => void;
 }
 
@@ -80,7 +82,7 @@ async function checkMemberLists(
   reached: readonly ReachedMember[],
   away: AllMembers['away'],
   originals: readonly ApiClient[],
-): Promise<Result<Pick<AllMembers, 'isCluster' | 'limits'>, string>> {
+): Promise<Result<Pick<AllMembers, 'isCluster' | 'limits' | 'hasOlderDigests'>, string>> {
   const lists: ResponseTo<typeof getMemberAddresses>[] = [];
   for (const { name, api } of reached) {
     const list = await api.send(getMemberAddresses);
@@ -98,5 +100,6 @@ async function checkMemberLists(
 
   const clusterIds = new Set(lists.map((list) => list['cluster-id']));
   const isCluster = lists.length === reached.length && clusterIds.size === 1;
-  return ok({ isCluster, limits: lists.flatMap(({ definitions }) => definitions ?? []) });
+  const hasOlderDigests = listed.some(({ release = '0.' }) => release.startsWith('0.'));
+  return ok({ isCluster, limits: lists.flatMap(({ definitions }) => definitions ?? []), hasOlderDigests });
 }

@@ -10,7 +10,6 @@ import type { ConnectionSettings, DefinitionName } from '../contract/connections
 import { fetchDefinition } from '../deploy/write/writer.ts';
 import { cleanText } from '../deploy/secrets.ts';
 import { redactDefinition, isHandler, type Definition } from '../deploy/definition.ts';
-import { withoutSecretHeaders } from './secret-headers.ts';
 
 interface Target {
   readonly member: string;
@@ -86,7 +85,5 @@ async function fetchRedacted(
   if (read.value === null) return null;
 
   const isMasked = isHandler(read.value) && hidden !== undefined && hidden.options.length > 0;
-  return withoutSecretHeaders(
-    redactDefinition(isMasked ? { ...read.value, secretOptions: hidden.options } : read.value),
-  );
+  return redactDefinition(isMasked ? { ...read.value, secretOptions: hidden.options } : read.value);
 }

@@ -3,7 +3,7 @@
  * back. `KEY` without a value resets the option to its default.
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
-import { hidePasswords } from '../../member/base/hide-passwords.ts';
+import { maskedText } from '../../member/base/find-secrets.ts';
 import type { TomlChange } from '../../member/base/toml-text.ts';
 import { shellWord } from './shell-word.ts';
 
@@ -17,7 +17,7 @@ export function configCommand(
   isSecret: (path: string) => boolean,
 ): string {
   const words = changes.map((change) =>
-    change.value !== null && (isSecret(change.path) || hidePasswords(change.value) !== change.value)
+    change.value !== null && (isSecret(change.path) || maskedText(change.value) !== change.value)
       ? `${shellWord(change.path)}="$${change.path.replace(/[^A-Za-z0-9]+/g, '_').toUpperCase()}"`
       : shellWord(settingWord(change)),
   );

@@ -1,4 +1,5 @@
 /** What a comparison finds, and what the writer carries out. */
+import { optionPart } from '../../member/base/option-path.ts';
 import type { Hidden } from '../../member/api/client.ts';
 import { canRollOut, type DefinitionName, type RolloutChange, type RolloutCheck } from '../contract/connections.ts';
 import { isHandler, keyOfName, nameOfDefinition, textsIn, type Definition } from './definition.ts';
@@ -106,7 +107,7 @@ export function hiddenIn({ had, wanted }: Step): Hidden {
   return {
     options: handlers.flatMap(({ secretOptions = [] }) => secretOptions),
     texts: handlers.flatMap(({ options, secretOptions = [] }) =>
-      secretOptions.flatMap((name) => textsIn(options?.[name])),
+      secretOptions.flatMap((path) => textsIn(optionPart(options, path))),
     ),
   };
 }

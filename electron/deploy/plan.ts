@@ -78,7 +78,7 @@ export async function preparePlan(
   const changes = await withLeftOverTasks(noted, plan.extras, outlines);
 
   // The files show what most digests stand for, so routes can be followed with such a login too.
-  const revealed = source.isBlind === true ? resolveDigests(source.entries, members).members : members;
+  const revealed = source.isBlind === true ? resolveDigests(source, members).members : members;
   const readable = members.map((member, index) => ({ ...member, before: revealed[index]?.before ?? member.before }));
 
   const { version, requiresTrial: isRequired = false, sideloads = [], sharesHandlers } = source.project;

@@ -4,17 +4,20 @@ import {
   placeholder,
   scriptWithoutSecrets,
   textWithoutSecrets,
-  valueWithoutSecrets,
+  variableCleaner,
   withPlaceholder,
   type Replace,
 } from '../../member/base/find-secrets.ts';
+import { splitOptionPath } from '../../member/base/option-path.ts';
+import { ownOf } from '../../member/base/own-members.ts';
+import { isObject } from '../../member/base/shape.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from './server/definitions.ts';
 
 export interface CleanDefinitions {
   readonly definitions: Definitions;
   /** Where each secret was removed, for example `handler ops of topic cpu: token`. */
   readonly removed: readonly string[];
-  /** The original values that were removed because their names, such as `token`, suggest a secret. */
+  /** The original values that were removed whole, unlike the parts of a URL or a text. */
   readonly secrets: readonly string[];
 }
 
@@ -28,7 +31,7 @@ export function withoutSecrets(definitions: Definitions, replace = withPlacehold
 
   const replacerFor: ReplacerFor = (owner) => (secret) => {
     const replacement = replace(secret);
-    if (secret.by === 'name') secrets.push(secret.text);
+    if (secret.by === 'name' || secret.by === 'look') secrets.push(secret.text);
     if (secret.by === 'name' || replacement !== secret.text) removed.add(`${owner}: ${secret.name}`);
     return replacement;
   };
@@ -49,8 +52,9 @@ function redactTask(task: TaskDefinition, replacerFor: ReplacerFor): TaskDefinit
   const scriptOwner = task['template-id'] === '' ? taskName : `template ${task['template-id']}`;
   const script = scriptWithoutSecrets(task.script, replacerFor(scriptOwner));
 
+  const clean = variableCleaner(task.script);
   const vars = Object.entries(task.vars).map(([name, variable]) => {
-    const value = valueWithoutSecrets(name, variable['value'], replacerFor(taskName));
+    const value = clean(name, variable['value'], replacerFor(taskName));
     return [name, { ...variable, value }];
   });
   return { ...task, script, vars: Object.fromEntries(vars) };
@@ -60,8 +64,12 @@ function redactHandler(handler: HandlerDefinition, replacerFor: ReplacerFor): Ha
   if (handler.options === null) return handler;
 
   const options = objectWithoutSecrets(handler.options, replacerFor(`handler ${handler.id} of topic ${handler.topic}`));
-  for (const name of handler.secretOptions ?? []) {
-    if (Object.hasOwn(options, name)) options[name] = placeholder;
+  for (const path of handler.secretOptions ?? []) {
+    const { option, header } = splitOptionPath(path);
+    const held = ownOf(options, option);
+    if (header === undefined && held !== undefined) options[option] = placeholder;
+    else if (header !== undefined && isObject(held) && Object.hasOwn(held, header))
+      options[option] = { ...held, [header]: placeholder };
   }
   return { ...handler, options };
 }

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
-import { maskedText, textWithoutSecrets } from './find-secrets.ts';
+import {
+  maskedText,
+  scriptWithoutSecrets,
+  textWithoutSecrets,
+  valueWithoutSecrets,
+  variableCleaner,
+} from './find-secrets.ts';
 
 test.for([
   'http://db:8086/write?db=a&u=me&p=hush&rp=week',
@@ -14,4 +20,70 @@ test('a definition loses the parameter p only beside a user', () => {
   expect(textWithoutSecrets('http://db/write?u=me&p=hush http://wiki/?p=12')).toBe(
     'http://db/write?u=me&p=removed http://wiki/?p=12',
   );
+});
+
+test.for([
+  ['http://me:hush@host:8086/path', 'http://me:*@host:8086/path'],
+  ['https://:hush@host', 'https://:*@host'],
+  ['http://me:p%40ss:word@host', 'http://me:*@host'],
+  ['udp://me:p@ss@host/', 'udp://me:*@host/'],
+  ["ANY 'http://~subscriber:abc_-9@[::1]:9092', 'http://b'", "ANY 'http://~subscriber:*@[::1]:9092', 'http://b'"],
+  [
+    `POST http://me:hush@db/query?${new URLSearchParams({ q: "ANY 'http://~subscriber:abc@host:9092'" }).toString()}`,
+    'POST http://me:*@db/query?q=ANY+%27http%3A%2F%2F%7Esubscriber%3A*%40host%3A9092%27',
+  ],
+  ['https://teams/invoke?api-version=1&sv=1.0&sig=a%2Fb', 'https://teams/invoke?api-version=1&sv=1.0&sig=*'],
+  ['https://azure/api/page?code=k3Jd8s==&team=db', 'https://azure/api/page?code=*&team=db'],
+  ['https://pager/hook/k3Jd8s?team=db', 'https://pager/hook/*?team=db'],
+  ['https://pager/{{ .ID }}?key=hush', 'https://pager/{{ .ID }}?key=*'],
+  ['url=https://pager?next=https://b?token=hush', 'url=https://pager?next=https://b?token=*'],
+  [String.raw`err="{\"token\": \"hush\"}" password="hush"`, String.raw`err="{\"token\": \"*\"}" password="*"`],
+  ["curl -H 'X-JWT: hush' -H 'X-Team: db'", "curl -H 'X-JWT: *' -H 'X-Team: db'"],
+])('masks the secrets in %s', ([text, shown]) => {
+  expect(maskedText(text, '*')).toBe(shown);
+});
+
+test.for([
+  'http://host:8086/a@b',
+  'user@host:80',
+  'http://[::1]:80/',
+  'http://host?a=b:c@d',
+  'https://grafana/d/Qw3rtYuIo?var-host=web-01',
+  'https://pager/api/v2/alertnotifications?code=500&token={{ .ID }}',
+  'file:///etc/sideload/27658c3a-2e02-4e4f-be20-39d5d5a30d70',
+  'member=27658c3a-2e02-4e4f-be20-39d5d5a30d70 key=host status=pass',
+  '',
+])('leaves %j unchanged', (text) => {
+  expect(maskedText(text)).toBe(text);
+});
+
+const post = "stream|from()|alert().message('Grüße').post('http://pager')";
+
+test.for([
+  `${post}.header('X-Auth', 'hush')`,
+  `${post}.header('''X-Auth''', '''hush''')`,
+  `${post}.header('X-Auth', // of the night shift\n 'hush')`,
+  `// Bob's\nvar odd = lambda: "it's" =~ /'/\n${post}.header('X-Auth', 'hush')`,
+  `var pager = 'hush'\n${post}.header('Authorization', pager)`,
+  `var part = 'hush'\nvar pager = (part)\n${post}.header('X-Auth', pager)`,
+  `var name = 'X-Auth'\n${post}.header(name, 'hush')`,
+  `var pager = 'hush'\n${post}.pagerDuty2().routingKey(pager)`,
+  `var pager = 'hush'\n${post}.post('https://pager/?key=' + pager)`,
+  `${post}.exec('/bin/notify', '--token', 'hush', '--key', '-v')`,
+  `// .token('hush')\n${post}`,
+])('removes only the key from %j', (start) => {
+  const script = `${start}.header('X-Team', 'night')`;
+  expect(scriptWithoutSecrets(script)).toBe(script.replace('hush', 'removed'));
+});
+
+test("removes a task's value for the variable of a secret header", () => {
+  const clean = variableCleaner(
+    `var pager string\nvar team string\n${post}.header('X-Auth', pager).header('X-Team', team)`,
+  );
+  expect([clean('pager', 'hush'), clean('team', 'night')]).toEqual(['removed', 'night']);
+});
+
+test("judges each of a handler's headers by itself", () => {
+  const headers = { 'X-JWT': 'hush', 'X-Team': 'db', 'X-Pager': '9f86d081884c7d659a2feaa0c55ad015' };
+  expect(valueWithoutSecrets('headers', headers)).toEqual({ 'X-JWT': 'removed', 'X-Team': 'db', 'X-Pager': 'removed' });
 });

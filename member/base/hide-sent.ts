@@ -1,7 +1,7 @@
 /** Masks a request's login in an answer that we quote. Receivers and proxies echo requests in their errors. */
 import { decodeBase64, encodeBase64 } from './base64.ts';
 import { hideSecrets, isPlainWord } from './hide-secrets.ts';
-import { isSecretName } from './secret-names.ts';
+import { isSecret } from './secret.ts';
 import { decodeUtf8 } from './utf8.ts';
 
 export interface SentRequest {
@@ -30,16 +30,17 @@ function secretsInUrl(url: string): readonly string[] {
     const [name = ''] = pair.split('=', 1);
     const value = pair.slice(name.length + 1);
     // InfluxDB and Kapacitor take a password as the parameter `p`.
-    if (name === 'p' || isSecretName(name)) secrets.push(value, percentDecoded(value.replaceAll('+', ' ')));
+    if (name === 'p' || isSecret(name, value, 'request'))
+      secrets.push(value, percentDecoded(value.replaceAll('+', ' ')));
   }
 
   return secrets;
 }
 
 function secretsInHeader([name, value]: readonly [string, unknown]): readonly string[] {
-  if (!isSecretName(name)) return [];
-
   const text = String(value);
+  if (!isSecret(name, text, 'request')) return [];
+
   const credentials = text.replace(/^\w+ +/, '');
   const login = /^Basic /i.test(text) ? decodeBase64(credentials) : undefined;
   return login === undefined ? [credentials] : [credentials, ...secretsInLogin(decodeUtf8(login))];

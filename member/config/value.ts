@@ -1,6 +1,6 @@
 import { parseGoDuration } from '../base/duration.ts';
 import { parseGoBool } from '../base/go-bool.ts';
-import { hidePasswords } from '../base/hide-passwords.ts';
+import { maskedText } from '../base/find-secrets.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Field, FieldKind } from '../base/config-fields.ts';
 import { isObject } from '../base/shape.ts';
@@ -98,6 +98,6 @@ export function valueFromText(kind: FieldKind, text: string): unknown {
  */
 export function shown(field: Field<unknown>, raw: unknown): string {
   if (field.secret) return '(a secret)';
-  const json = hidePasswords(typeof raw === 'bigint' ? raw.toString() : (JSON.stringify(raw) ?? String(raw)));
+  const json = maskedText(typeof raw === 'bigint' ? raw.toString() : (JSON.stringify(raw) ?? String(raw)));
   return json.length > 80 ? `${json.slice(0, 77)}...` : json;
 }

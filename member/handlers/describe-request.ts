@@ -3,27 +3,26 @@
  * masked.
  */
 import type { CaughtRequest } from '../api/caught-request.ts';
-import { hidePasswords } from '../base/hide-passwords.ts';
+import { maskedText } from '../base/find-secrets.ts';
 import { hideSecrets } from '../base/hide-secrets.ts';
-import { isSecretName } from '../base/secret-names.ts';
+import { isSecret } from '../base/secret.ts';
 import type { HttpRequest, OutgoingRequest } from './ports.ts';
 
 type Described = Pick<CaughtRequest, 'to' | 'line' | 'url' | 'headers' | 'body'>;
 
 export const mask = '••••••••';
 
-/** `isMasked` chooses headers and parameters by their names. */
-export function describeRequest(
-  request: OutgoingRequest,
-  secrets: readonly string[],
-  isMasked = isSecretName,
-): Described {
+/** The `secrets` are always masked. With `isMasked`, so is whatever else is secret in the URL and the headers. */
+export function describeRequest(request: OutgoingRequest, secrets: readonly string[], isMasked = true): Described {
   const shown = partsOf(request, isMasked);
   const hide = (text: string): string => hideSecrets(text, secrets, mask);
+  // The known secrets go first, because one of which a part is masked is no longer recognized.
+  const knownHidden = shown.url === null ? null : `${originOf(shown.url)}${hide(pathOf(shown.url))}`;
+  const url = knownHidden !== null && isMasked ? maskedText(knownHidden, mask) : knownHidden;
   return {
     to: shown.to,
-    line: hide(shown.line),
-    url: shown.url === null ? null : `${originOf(shown.url)}${hide(pathOf(shown.url))}`,
+    line: url === null ? hide(shown.line) : `${shown.line} ${pathOf(url) || '/'}`,
+    url,
     headers: shown.headers.map(([name, value]) => [name, hide(value)]),
     body: hide(shown.body),
   };
@@ -52,7 +51,7 @@ export function hostsOf(request: OutgoingRequest): readonly string[] {
   }
 }
 
-function partsOf(request: OutgoingRequest, isMasked: typeof isSecretName): Described {
+function partsOf(request: OutgoingRequest, isMasked: boolean): Described {
   const plain = { url: null, headers: [] };
   switch (request.port) {
     case 'http':
@@ -99,20 +98,20 @@ function partsOf(request: OutgoingRequest, isMasked: typeof isSecretName): Descr
   }
 }
 
-function httpParts({ method, url, headers, body }: HttpRequest, isMasked: typeof isSecretName): Described {
-  const shown = hidePasswords(url).replace(/([?&][^=&?]*=)[^&]+/g, (whole, name: string) =>
-    // InfluxDB and Kapacitor take a password as `p`.
-    isMasked(name.slice(1) === 'p=' ? 'password' : name) ? name + mask : whole,
-  );
-  const host = addressOf(shown);
+/** The line gets its path once that has been masked. */
+function httpParts({ method, url, headers, body }: HttpRequest, isMasked: boolean): Described {
+  const host = addressOf(url);
   return {
     to: host,
-    line: `${method} ${pathOf(shown) || '/'}`,
-    url: shown,
+    line: method,
+    url,
     headers: [
       ['Host', host],
       ['User-Agent', 'Kapacitor'],
-      ...headers.map(([name, value]): [string, string] => [name, isMasked(name) ? mask : value]),
+      ...headers.map(([name, value]): [string, string] => [
+        name,
+        isMasked && isSecret(name, value, 'request') ? mask : value,
+      ]),
       ['Content-Length', String(new TextEncoder().encode(body).length)],
     ],
     body,

@@ -17,10 +17,17 @@ import {
   type Definition,
 } from '../definition.ts';
 import { withOldMarks } from './kept-secrets.ts';
+import { olderTexts, withMarkedTexts, type FileVersions } from './older-digests.ts';
 import type { ComparedMember, ProjectEntry } from './project-changes.ts';
 
 /** Stands for a text that only the cluster has. */
 export const notShown = '[not shown]';
+
+interface DigestedFiles {
+  readonly entries: readonly ProjectEntry[];
+  /** True if a member is older than 1.0.0. */
+  readonly hasOlderDigests?: boolean;
+}
 
 interface Comparable {
   readonly entries: readonly ProjectEntry[];
@@ -30,23 +37,28 @@ interface Comparable {
 }
 
 /** Brings a project's files and the members' digests into one form, so that they can be compared. */
-export function resolveDigests(files: readonly ProjectEntry[], members: readonly ComparedMember[]): Comparable {
+export function resolveDigests(
+  { entries: files, hasOlderDigests = false }: DigestedFiles,
+  members: readonly ComparedMember[],
+): Comparable {
   const memberDefinitions = members.flatMap(({ before }) => flattenDefinitions(before));
   const secretInCluster = new Set(memberDefinitions.filter(hasSecretDigest).map(definitionKey));
 
   const entries: ProjectEntry[] = [];
   const uncompared: DefinitionName[] = [];
+  const forOlder = new Map<string, FileVersions>();
   for (const entry of files) {
     const { authored } = entry;
     const redacted = redactDefinition(mapTexts(authored, withOldMarks));
     entries.push({ ...entry, authored: redacted });
+    if (hasOlderDigests) forOlder.set(definitionKey(authored), { authored, redacted });
 
     const hasSecretInFile = JSON.stringify(asSent(authored)) !== JSON.stringify(asSent(redacted));
     if (hasSecretInFile || secretInCluster.has(definitionKey(authored))) uncompared.push(nameOfDefinition(authored));
   }
 
   const textsByDigest = digestTexts(entries);
-  return { entries, members: members.map((member) => revealTexts(member, textsByDigest)), uncompared };
+  return { entries, members: members.map((member) => revealTexts(member, textsByDigest, forOlder)), uncompared };
 }
 
 /** Whether one of a definition's digests says that a secret was removed from its text. */
@@ -60,16 +72,28 @@ function digestTexts(entries: readonly ProjectEntry[]): ReadonlyMap<string, stri
   const texts = textsIn(entries.map(({ authored }) => authored));
   const textsAndLines = new Set(texts.flatMap((text) => [text, ...text.split(/\r?\n/)]));
 
-  const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 32);
-  return new Map(Array.from(textsAndLines, (text) => [digest(text), text]));
+  return new Map(Array.from(textsAndLines, (text) => [digestOf(text), text]));
 }
 
-function revealTexts(member: ComparedMember, textsByDigest: ReadonlyMap<string, string>): ComparedMember {
-  // The digest itself is not printed, because it could confirm a guess.
-  const reveal = (text: string): string =>
-    text.replace(digests, (whole, digest: string) => textsByDigest.get(digest) ?? whole.replace(/\[.*/, notShown));
+const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 32);
 
-  const revealed = flattenDefinitions(member.before).map((definition) => mapTexts(definition, reveal));
+function revealTexts(
+  member: ComparedMember,
+  textsByDigest: ReadonlyMap<string, string>,
+  forOlder: ReadonlyMap<string, FileVersions>,
+): ComparedMember {
+  const revealed = flattenDefinitions(member.before).map((definition) => {
+    const file = forOlder.get(definitionKey(definition));
+    const older = new Map(Array.from(file ? olderTexts(file) : [], ([text, shown]) => [digestOf(text), shown]));
+
+    // The digest itself is not printed, because it could confirm a guess.
+    const textOf = (whole: string, digest: string): string =>
+      older.get(digest) ?? textsByDigest.get(digest) ?? whole.replace(/\[.*/, notShown);
+
+    const known = mapTexts(definition, (text) => text.replace(digests, textOf));
+    return file ? withMarkedTexts(known, file, notShown) : known;
+  });
+
   const { templates, tasks, handlers } = groupDefinitions(revealed);
   return { ...member, before: { ...member.before, templates, tasks, handlers } };
 }

@@ -8,10 +8,12 @@ import {
   placeholder,
   scriptWithoutSecrets,
   valueWithoutSecrets,
+  variableCleaner,
   withPlaceholder,
   type FoundSecret,
   type Replace,
 } from '../../../member/base/find-secrets.ts';
+import { grouped } from '../../../member/base/grouped.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import { fitsPieces } from '../../../member/base/text-search.ts';
 import { asSent, groupDefinitions, isHandler, isTask, mapTexts, textsIn, type Definition } from '../definition.ts';
@@ -37,8 +39,10 @@ export function withKeptSecrets(file: Definition, had: Definition, keepsLogins: 
   const script = restoreScript(file.script, had.script, keepsLogins);
   if (!isTask(file) || !isTask(had)) return { ...file, script };
 
+  const clean = variableCleaner(had.script);
   const vars = mapEntries(file.vars, (variable, name) => {
-    const value = restoreValue(name, variable['value'], had.vars[name]?.['value'], keepsLogins);
+    const deployed = had.vars[name]?.['value'];
+    const value = restoreValue(variable['value'], deployed, (replace) => clean(name, deployed, replace), keepsLogins);
     return { ...variable, value };
   });
   return { ...file, script, vars };
@@ -62,28 +66,66 @@ function restoreHandler(file: HandlerDefinition, had: HandlerDefinition, keepsLo
 
   const options = mapEntries(file.options, (value, name) => {
     const isFromVariable = file.secretOptions?.includes(name) === true && !isObject(value);
-    return isFromVariable ? value : restoreValue(name, value, had.options?.[name], keepsLogins);
+    const deployed = had.options?.[name];
+    const write = (replace: Replace): unknown => valueWithoutSecrets(name, deployed, replace);
+    return isFromVariable ? value : restoreValue(value, deployed, write, keepsLogins);
   });
   return { ...file, options };
 }
 
-function restoreValue(name: string, value: unknown, deployed: unknown, keepsLogins: boolean): unknown {
-  if (isObject(value) && isObject(deployed))
-    return mapEntries(value, (inner, key) => restoreValue(key, inner, deployed[key], keepsLogins));
+/** `write` gives what an export writes for the deployed value. */
+function restoreValue(
+  value: unknown,
+  deployed: unknown,
+  write: (replace: Replace) => unknown,
+  keepsLogins: boolean,
+): unknown {
+  if (isObject(value) && isObject(deployed)) {
+    const writePart = (key: string) => (replace: Replace) => Object(write(replace))[key];
+    return mapEntries(value, (inner, key) => restoreValue(inner, deployed[key], writePart(key), keepsLogins));
+  }
 
-  const forms = exportedForms((replace) => valueWithoutSecrets(name, deployed, replace), keepsLogins);
-  return forms.some((form) => isDeepStrictEqual(form, value)) ? deployed : value;
+  const forms = exportedForms(write, keepsLogins);
+  const isKept = forms.some((form) => isDeepStrictEqual(form, value)) || isOlderExport(value, deployed, forms[0]);
+  return isKept ? deployed : value;
+}
+
+/** The words of a URL that exports before 1.0.0 could take for a key. */
+export const longWords = /[\w-]{16,}/g;
+
+/**
+ * Whether an export before 1.0.0 may have written this for the real value, for which today's writes `exported`. It may
+ * have left some secrets in, and marked some long words. All else must be the same.
+ */
+function isOlderExport(value: unknown, real: unknown, exported: unknown): boolean {
+  if (Array.isArray(value) && Array.isArray(real) && Array.isArray(exported)) {
+    const fits = (item: unknown, index: number): boolean =>
+      item === real[index] || isOlderExport(item, real[index], exported[index]);
+    return value.length === real.length && value.every(fits);
+  }
+  if (typeof value !== 'string' || typeof real !== 'string' || typeof exported !== 'string') return false;
+  if (!value.includes(secretMark)) return false;
+
+  const widest = exported.includes('://') ? exported.replace(longWords, secretMark) : exported;
+  return fitsPieces(real, value.split(secretMark), 1) && fitsPieces(value, widest.split(secretMark), 1);
 }
 
 function restoreScript(script: string, deployed: string, keepsLogins: boolean): string {
-  const originals = linesByExportedForm(deployed, keepsLogins);
-  if (originals === null) return script;
+  const originals = exportedLines(deployed, keepsLogins);
+  const byForm = grouped(
+    originals.flatMap(({ real, forms }) => forms.map((form) => ({ real, form }))),
+    ({ form }) => form,
+  );
+  const candidatesFor = (line: string): readonly string[] => {
+    const matches = byForm.get(line) ?? originals.filter(({ real, forms }) => isOlderExport(line, real, forms[0]));
+    return matches.map(({ real }) => real);
+  };
 
   const lines = script.split(/\r?\n/);
   const timesSeen = new Map<string, number>();
 
   const restored = lines.map((line) => {
-    const candidates = originals.get(line) ?? [];
+    const candidates = candidatesFor(line);
     const position = timesSeen.get(line) ?? 0;
     timesSeen.set(line, position + 1);
 
@@ -99,30 +141,30 @@ function restoreScript(script: string, deployed: string, keepsLogins: boolean): 
   return restored.join(script.includes('\r\n') ? '\r\n' : '\n');
 }
 
-/** For each line that an export may have written, the script's real lines in order. Null if the script has no secret. */
-function linesByExportedForm(script: string, keepsLogins: boolean): ReadonlyMap<string, readonly string[]> | null {
+interface ExportedLine {
+  readonly real: string;
+  /** What an export may have written for it. Today's comes first. */
+  readonly forms: readonly string[];
+}
+
+function exportedLines(script: string, keepsLogins: boolean): readonly ExportedLine[] {
   // A secret may span lines, so each is first replaced by its number, between two private-use characters.
   const secrets: FoundSecret[] = [];
   const numbered = scriptWithoutSecrets(script, (secret) => {
     secrets.push(secret);
     return `\u{E000}${secrets.length - 1}\u{E001}`;
   });
-  if (secrets.length === 0) return null;
 
   const fillIn = (line: string, replace: Replace): string =>
     line.replace(/\u{E000}(\d+)\u{E001}/gu, (whole, index: string) => {
       const secret = secrets[Number(index)];
-      return secret === undefined ? whole : fillIn(replace(secret), replace);
+      return secret === undefined ? whole : replace(secret);
     });
 
-  const byForm = new Map<string, string[]>();
-  for (const line of numbered.split(/\r?\n/)) {
-    const real = fillIn(line, ({ text }) => text);
-    const forms = exportedForms((replace) => fillIn(line, replace), keepsLogins);
-    for (const form of new Set(forms)) byForm.set(form, [...(byForm.get(form) ?? []), real]);
-  }
-
-  return byForm;
+  return numbered.split(/\r?\n/).map((line) => ({
+    real: fillIn(line, ({ text }) => text),
+    forms: [...new Set(exportedForms((replace) => fillIn(line, replace), keepsLogins))],
+  }));
 }
 
 function hasMovedLines(before: string, after: string): boolean {

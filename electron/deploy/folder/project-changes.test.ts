@@ -190,6 +190,47 @@ describe('secrets in files', () => {
     expect(textsOf(changesFor('two', 'one'))).toEqual([expect.stringMatching(/^error: On m1, it would lack a secret/)]);
   });
 
+  it('shows an ordinary header beside one from a variable, and names the header whose secret changes', () => {
+    const withHeaders = (pager, auth, team) =>
+      handler({ headers: { 'X-Pager': pager, 'X-Auth': auth, 'X-Team': team } });
+    const entry = { authored: withHeaders('new-one', 'new-two', 'web'), variableOptions: ['headers.X-Pager'] };
+    const [change] = projectChanges([entry], cluster([withHeaders('old-one', 'old-two', 'db')]), current);
+
+    const [{ before, after }] = shownChange(change).diffs;
+    expect([before, after]).toEqual([
+      expect.stringContaining('"X-Team": "db"'),
+      expect.stringContaining('"X-Team": "web"'),
+    ]);
+    expect(before + after).not.toMatch(/new-|old-/);
+    expect(textsOf([change])).toEqual([
+      'note: The secret header X-Pager changes.',
+      'note: The secret header X-Auth changes.',
+    ]);
+  });
+
+  it('names the header whose secret changes in a script', () => {
+    const withKey = (key) => task({ script: `stream|from()|alert().post('http://pager').header('X-JWT', '${key}')\n` });
+    const changes = projectChanges([{ authored: withKey('new') }], cluster([withKey('old')]), current);
+    expect(textsOf(changes)).toEqual(['note: The secret in X-JWT changes.']);
+  });
+
+  it.each([
+    ['http://pager/?token=__kept_secret__&sig=abc', 'http://pager/?token=hush&sig=abc'],
+    ['http://pager/?code=__kept_secret__==', 'http://pager/?code=Zq3x7Kp2Lm9Vb4Nc8Rt5=='],
+    ['http://pager/__kept_secret__/new', 'http://pager/alertnotifications/new'],
+  ])('fills the marks of an export of 0.11.0: %s', (exported, real) => {
+    const post = (address) => task({ script: `stream|from()|alert()\n.post('${address}')\n` });
+    const members = cluster([handler({ url: real }), post(real)]);
+    expect(projectChanges([url(exported), { authored: post(exported) }], members, current)).toEqual([]);
+  });
+
+  it('blocks a marked URL that has lost a parameter', () => {
+    const members = cluster([handler({ url: 'http://pager/?token=hush&team=db' })]);
+    expect(textsOf(projectChanges([url('http://pager/?token=__kept_secret__')], members, current))[0]).toMatch(
+      /^error/,
+    );
+  });
+
   it("never shows the member's value of an option that differs from the file", () => {
     const members = cluster([handler({ url: 'http://pager/old-one', headers: { X: 'old-two' }, timeout: '1s' })]);
     const [change] = projectChanges(

@@ -2,7 +2,6 @@
  * The policy for a project folder: the files win. Members keep only what the files can't say. This module has no side
  * effects.
  */
-import { isDeepStrictEqual } from 'node:util';
 import type { Project, ProjectFile } from '../../../member/api/project.ts';
 import { scriptWithDatabases, declaresDatabases } from '../../../member/base/dbrp-statement.ts';
 import { parseGoDuration } from '../../../member/base/duration.ts';
@@ -10,13 +9,14 @@ import { belongsAt, matchesAny } from '../../../member/base/placement.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
-import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
-import { errorCheck, noteCheck, warningCheck, withChecks, type Change, type Member, type Step } from '../change.ts';
+import type { DefinitionName } from '../../contract/connections.ts';
+import { errorCheck, withChecks, type Change, type Member } from '../change.ts';
 import { compare, type Conflict, type MemberVersion } from '../compare.ts';
 import { isHandler, isTask, keyOfName, flattenDefinitions, nameOfDefinition, type Definition } from '../definition.ts';
 import { hostLackingLogin, hostsWithLogin } from '../lab/placeholders.ts';
-import type { Definitions, HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
+import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 import { marksIn, secretMark, withKeptSecrets, withUnsetKept } from './kept-secrets.ts';
+import { handlerOptions, markSecretOptions, secretNotes } from './secret-notes.ts';
 import { toDefinition } from './member-sync.ts';
 import { withPlainEndings } from './project-folder.ts';
 
@@ -99,14 +99,14 @@ export function projectChanges(
     },
 
     explain(change, { entry }) {
-      const steps = change.steps.map((step) => markSecretOptions(step, entry, isOldRollout));
+      const steps = change.steps.map((step) => markSecretOptions(step, entry?.variableOptions ?? [], isOldRollout));
       if (entry === undefined) return { ...change, steps };
 
       const hasMember = everybody.some((member) => belongsOn(entry, member));
       if (!hasMember)
         return withChecks(change, [errorCheck(`No member fits its members: ${entry.members?.join(', ')}.`)]);
 
-      const notes = steps.flatMap((step) => secretNotes(step, entry, policy));
+      const notes = steps.flatMap((step) => secretNotes(step, entry.variableOptions ?? [], policy));
       return withChecks({ ...change, steps }, notes);
     },
   });
@@ -210,77 +210,4 @@ function storedValue({ type, value }: TaskDefinition['vars'][string]): unknown {
 
   const nanoseconds = parseGoDuration(value);
   return nanoseconds === undefined ? value : Number(nanoseconds);
-}
-
-function handlerOptions(definition: Definition | null): NonNullable<HandlerDefinition['options']> {
-  if (definition === null || !isHandler(definition)) return {};
-  return definition.options ?? {};
-}
-
-/** The options whose texts are no secrets. Any other may have come from `${NAME}` in an earlier version of the file. */
-const neverSecret = /^(topics?|by|interval|timeout|channel)$/;
-
-/** Marks the options that a diff must hide. A member's value is shown only if the file has the same, or if it is harmless. */
-function markSecretOptions(step: Step, entry: ProjectEntry | undefined, isOldRollout: boolean): Step {
-  const variableOptions = entry?.variableOptions ?? [];
-  const newOptions = handlerOptions(step.wanted);
-
-  const oldSecrets = new Set(variableOptions);
-  for (const [name, value] of Object.entries(handlerOptions(step.had))) {
-    const isPlain = neverSecret.test(name) || typeof value === 'number' || typeof value === 'boolean';
-    const isHarmless = name in newOptions && isPlain;
-    if (!isHarmless && !isDeepStrictEqual(value, newOptions[name])) oldSecrets.add(name);
-  }
-
-  return {
-    ...step,
-    had: setSecretOptions(step.had, [...oldSecrets]),
-    wanted: setSecretOptions(step.wanted, isOldRollout ? [] : variableOptions),
-  };
-}
-
-function setSecretOptions(definition: Definition | null, secretOptions: readonly string[]): Definition | null {
-  if (definition === null || !isHandler(definition)) return definition;
-
-  const { secretOptions: _earlier, ...handler } = definition;
-  return secretOptions.length === 0 ? handler : { ...handler, secretOptions };
-}
-
-/** Says what happens to a step's secrets, which its diff doesn't show. */
-function secretNotes(
-  { had, wanted }: Step,
-  { variableOptions = [] }: ProjectEntry,
-  { version, isOldRollout = false, isBlind = false }: ProjectPolicy,
-): RolloutCheck[] {
-  if (isOldRollout && variableOptions.length > 0) {
-    const remedy = `With version: 2 in ${settingsFile}, it is filled in.`;
-    return variableOptions.map((name) =>
-      warningCheck(`The option ${name} has \${…}, which a rollout sends as it is. ${remedy}`),
-    );
-  }
-
-  const checks: RolloutCheck[] = [];
-  const oldOptions = handlerOptions(had);
-  const newOptions = handlerOptions(wanted);
-  const hidden = had !== null && isHandler(had) ? had.secretOptions : [];
-
-  for (const name of hidden ?? []) {
-    if (!(name in newOptions) || isDeepStrictEqual(oldOptions[name], newOptions[name])) continue;
-
-    const text = variableOptions.includes(name)
-      ? `The secret option ${name} changes.`
-      : `The option ${name} changes. Its old value is not shown, because it may be a secret.`;
-    checks.push(noteCheck(text));
-  }
-  if (version === 1) return checks;
-
-  const host = had === null ? undefined : hostLackingLogin(had, wanted, hostsWithLogin([had]));
-  if (host !== undefined) checks.push(noteCheck(`Its URL for ${host} loses its login.`));
-
-  if (!isBlind && marksIn(wanted).doubtful > marksIn(had).doubtful) {
-    const text = 'A URL has the word "removed", which older exports wrote in place of a key. It is sent as it is.';
-    checks.push(warningCheck(text));
-  }
-
-  return checks;
 }

@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { formatVersions } from '../../../member/base/format-version.ts';
+import { optionPart, splitOptionPath } from '../../../member/base/option-path.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { definitionName, isSameName } from '../../contract/connections.ts';
 import { savedJson } from '../../system/saved-file.ts';
@@ -80,14 +81,15 @@ function withoutFilledSecrets({ had, wanted }: Step): Pick<Step, 'had' | 'wanted
   if (had === null || wanted === null || !isHandler(had) || !isHandler(wanted))
     return { had: had && redactDefinition(had), wanted: wanted && redactDefinition(wanted) };
 
-  const isFilled = (name: string): boolean => wanted.secretOptions?.includes(name) === true;
-  const hasVariable = (name: string): boolean => textsIn(wanted.options?.[name]).join().includes('${');
-  const secretOptions = (had.secretOptions ?? []).filter((name) => isFilled(name) || hasVariable(name));
+  const isFilled = (path: string): boolean => wanted.secretOptions?.includes(path) === true;
+  const hasVariable = (path: string): boolean => textsIn(optionPart(wanted.options, path)).join().includes('${');
+  const secretOptions = (had.secretOptions ?? []).filter((path) => isFilled(path) || hasVariable(path));
 
   // Two placeholders would look like no change. Without the new one, the undo is blocked.
-  const isChangedSecret = (name: string): boolean =>
-    isFilled(name) && !isDeepStrictEqual(had.options?.[name], wanted.options?.[name]);
-  const keptOptions = Object.entries(wanted.options ?? {}).filter(([name]) => !isChangedSecret(name));
+  const isChanged = (path: string): boolean =>
+    !isDeepStrictEqual(optionPart(had.options, path), optionPart(wanted.options, path));
+  const changedSecrets = (wanted.secretOptions ?? []).filter(isChanged).map((path) => splitOptionPath(path).option);
+  const keptOptions = Object.entries(wanted.options ?? {}).filter(([name]) => !changedSecrets.includes(name));
   const options = wanted.options && Object.fromEntries(keptOptions);
 
   return { had: redactDefinition({ ...had, secretOptions }), wanted: redactDefinition({ ...wanted, options }) };

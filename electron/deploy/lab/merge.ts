@@ -107,7 +107,8 @@ function applyEdit({ copied, authored }: Edit, had: Definition | null): Result<D
   if (isSameDefinition(had, authored)) return ok(had);
   if (had === null) return copied === null ? ok(authored) : err(problems.deleted);
   if (copied === null) return isSameDefinition(redactDefinition(had), authored) ? ok(had) : err(problems.taken);
-  if (authored === null) return isSameDefinition(redactDefinition(had), copied) ? ok(null) : err(problems.edited);
+  if (authored === null)
+    return isSameDefinition(redactDefinition(had), redactDefinition(copied)) ? ok(null) : err(problems.edited);
 
   const result = mergeDefinition(copied, authored, had);
   return result.ok ? result : err(problems[result.error]);

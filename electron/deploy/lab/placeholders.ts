@@ -8,12 +8,14 @@ import { asSent, textsIn, type Definition } from '../definition.ts';
 /** It ends at a nested URL, so that each part of a text is scanned once. */
 const urlStart = String.raw`https?://(?:(?!https?://)[^\s'"])*`;
 
+const headerStart = String.raw`authorization: *\w+ +|(?:\bx-[\w-]{1,64}|cookie|authorization): ?`;
+
 /**
  * Matches `removed`, the placeholder for a removed secret, but only in places where a secret could appear. Elsewhere,
  * such as in a sentence or a comparison, it is just an ordinary word.
  */
 const placeholders = new RegExp(
-  String.raw`^${placeholder}$|'(?<![=!]=\s*')${placeholder}'|(?:=|bearer |authorization: *\w+ +|"\s*:\s*"|${urlStart})\b${placeholder}\b`,
+  String.raw`^${placeholder}$|'(?<![=!]=\s*')${placeholder}'|(?:=|bearer |${headerStart}|"\s*:\s*"|${urlStart})\b${placeholder}\b`,
   'gi',
 );
 const urls = /\w:\/\/([^\s'"\\/]*@)?([^\s'"\\/?#]+)/gi;

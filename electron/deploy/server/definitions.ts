@@ -23,7 +23,7 @@ export type TemplateDefinition = z.infer<typeof templateSchema>;
 export type TaskDefinition = z.infer<typeof taskSchema>;
 export type HandlerDefinition = z.infer<typeof handlerSchema> & {
   readonly topic: string;
-  /** Options that are secrets whatever their names are. This is not sent to members. */
+  /** The paths of the options and headers that are secrets whatever their names are. This is not sent to members. */
   readonly secretOptions?: readonly string[];
 };
 

@@ -5,7 +5,7 @@
 import type { IncomingMessage } from 'node:http';
 import { z } from 'zod';
 import { caughtRequest } from '../../../member/api/caught-request.ts';
-import { isSecretName } from '../../../member/base/secret-names.ts';
+import { isSecret } from '../../../member/base/secret.ts';
 import type { InboxDelivery as EventDelivery } from '../../watch/alert-log.ts';
 import { instantMs } from '../../watch/instant.ts';
 import type { InboxDelivery } from '../../contract/inbox.ts';
@@ -86,7 +86,7 @@ function maskedHeaders({ rawHeaders }: IncomingMessage): [string, string][] {
   // Names and values alternate.
   for (let index = 0; index < rawHeaders.length; index += 2) {
     const [name = '', value = ''] = rawHeaders.slice(index, index + 2);
-    headers.push([name, isSecretName(name) ? '••••••••' : value]);
+    headers.push([name, isSecret(name, value, 'request') ? '••••••••' : value]);
   }
   return headers;
 }

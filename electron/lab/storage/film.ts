@@ -6,7 +6,7 @@ import { withDifference } from '../../contract/difference.ts';
 import { filmLine, filmMs, type FilmEntry } from '../../contract/film.ts';
 import type { LogLine } from '../../contract/notices.ts';
 import type { HostState } from '../../contract/state.ts';
-import { textWithoutSecrets } from '../../../member/base/find-secrets.ts';
+import { textWithoutSecrets, withPlaceholder } from '../../../member/base/find-secrets.ts';
 import type { Plan } from '../provisioning/plan.ts';
 import { labFiles } from './lab-files.ts';
 import { logLevel } from '../../watch/log-level.ts';
@@ -94,7 +94,7 @@ const mostContextLines = 1_000;
 
 /** The journal line as it appears in the film, with secrets removed. Null if it does not belong there. */
 function filmPart(journalLine: string): string | null {
-  return filmedLine.test(journalLine) ? textWithoutSecrets(journalLine) : null;
+  return filmedLine.test(journalLine) ? stateWithoutSecrets(journalLine) : null;
 }
 
 /**
@@ -114,8 +114,8 @@ export async function readFilm(sources: FilmSources, span: FilmSpan, onText: (te
 
   const { context, replayed, recent } = await readJournalTail(journal, span);
   const state = replayState(replayed);
-  if (state !== null) add(textWithoutSecrets(filmLine({ at: span.since, kind: 'state', state })));
-  for (const line of [...context, ...recent]) add(`${textWithoutSecrets(line)}\n`);
+  if (state !== null) add(stateWithoutSecrets(filmLine({ at: span.since, kind: 'state', state })));
+  for (const line of [...context, ...recent]) add(`${stateWithoutSecrets(line)}\n`);
   flush();
 }
 
@@ -255,4 +255,11 @@ class LogReader {
 
 function logEntry(line: LogLine): string {
   return filmLine({ at: line.at, kind: 'log', line: { ...line, text: textWithoutSecrets(line.text) } });
+}
+
+/** The lab's state names its alerts by a `key` that looks random, and a film can't be played without those. */
+function stateWithoutSecrets(line: string): string {
+  return textWithoutSecrets(line, (found) =>
+    found.by === 'look' && found.name === 'key' ? found.text : withPlaceholder(found),
+  );
 }

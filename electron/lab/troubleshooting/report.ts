@@ -1,6 +1,6 @@
 /** Builds the text of a lab's troubleshooting report and removes secrets from it. */
 import { readFile } from 'node:fs/promises';
-import { secretNames } from '../../../member/base/secret-names.ts';
+import { secretsInText } from '../../../member/base/secret-spans.ts';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
 import { cleanText } from '../../deploy/secrets.ts';
@@ -57,10 +57,6 @@ function memberLine({ name, id, clusterState, gossip, rpc, views }: HostState['m
   return `${name} (${id ?? 'no ID'}): ${clusterState ?? 'unknown'}, gossip ${gossip}, RPC ${rpc}; believes: ${believes}`;
 }
 
-/** Matches a secret's name and its quoted value, such as `password = "x"` in TOML or `"token": "x"` in JSON. */
-const secretValue = new RegExp(String.raw`(${secretNames})"?\s*[:=]\s*"((?:[^"\\]|\\.)+)"`, 'gi');
-/** Matches the user and the password in a URL. */
-const login = /\/\/([^/\s"@:]*):([^/\s"@]+)@/g;
 const shortestSecretLength = 4;
 
 /** Returns a function that removes these secrets from any text, along with anything else that looks like a secret. */
@@ -73,21 +69,17 @@ export function secretRemover(secrets: readonly string[]): (text: string) => str
 
   return (text) => {
     const withoutKnown = wanted.reduce((rest, secret) => rest.replaceAll(secret, 'removed'), text);
-    return withoutNamedSecrets(cleanText(withoutKnown));
+    return cleanText(withoutKnown);
   };
-}
-
-function withoutNamedSecrets(text: string): string {
-  return text.replace(secretValue, (whole: string, _name: string, value: string) => whole.replace(value, 'removed'));
 }
 
 /** Returns all secret values found in these TOML and JSON files. */
 export async function readSecrets(files: readonly string[]): Promise<readonly string[]> {
   const texts = await Promise.all(files.map((file) => readFile(file, 'utf8').catch(() => '')));
-  return texts.flatMap((text) => [
-    ...Array.from(text.matchAll(secretValue), ([, , value = '']) => value),
-    ...Array.from(text.matchAll(login), ([, , password = '']) => password),
-  ]);
+  // Of a login, only the password is secret.
+  return texts
+    .flatMap(secretsInText)
+    .map(({ text, by }) => (by === 'login' ? text.slice(text.indexOf(':') + 1, -1) : text));
 }
 
 /**

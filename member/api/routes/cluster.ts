@@ -78,7 +78,7 @@ export const getClusterView = getCluster(['state', 'cluster-id', 'member-id', 'm
 
 const memberAddresses = clusterBody
   .pick({ 'cluster-id': true, 'member-id': true, definitions: true })
-  .extend({ members: z.array(clusterMember.pick({ id: true, api: true })) });
+  .extend({ members: z.array(clusterMember.pick({ id: true, api: true, release: true })) });
 
 /** The part of `getCluster` that leads from one member to the others. */
 export const getMemberAddresses = read(clusterPath, memberAddresses);

@@ -1,55 +1,60 @@
 /**
- * Handles passwords embedded in an option's value, for example in a URL or a header. The API masks them. If a client
- * sends the masked value back, the password stays unchanged.
+ * Handles secrets embedded in an option's value, for example in a URL or a header. The API and the forms mask them. If
+ * a masked value comes back, the secret stays unchanged.
  */
-import { hidePasswords } from '../../base/hide-passwords.ts';
+import { redacted, valueWithoutSecrets, withMask } from '../../base/find-secrets.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import { isSecretName } from '../../base/secret-names.ts';
 import { isWireList, isWireObject, type WireValue } from '../../base/wire-value.ts';
 
-export interface Masking {
-  readonly mask: string;
-  /** Masks the secret parts of a text. */
-  readonly hide: (text: string) => string;
-  readonly isMasked: (text: string) => boolean;
+/** `name` is the option's. */
+export function hideIn(name: string, value: WireValue, mask = redacted): WireValue {
+  // The cast is safe, because masking replaces only texts.
+  return valueWithoutSecrets(name, value, withMask(mask)) as WireValue;
 }
 
-const ofApi: Masking = { mask: '[REDACTED]', hide: hidePasswords, isMasked: (text) => text.includes(':[REDACTED]@') };
-
-export function hideIn(value: WireValue, masking = ofApi): WireValue {
-  if (typeof value === 'string') return masking.hide(value);
-  if (isWireList(value)) return value.map((item) => hideIn(item, masking));
-  if (!isWireObject(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([name, member]) => [
-      name,
-      typeof member === 'string' && member !== '' && isSecretName(name) ? masking.mask : hideIn(member, masking),
-    ]),
-  );
+/** What an option holds now, and how that is shown. */
+interface Held {
+  readonly real: WireValue | undefined;
+  readonly shown: WireValue | undefined;
 }
 
-/** Returns an option's new value, with each masked password replaced by the real, current one. */
-export function fillHidden(given: WireValue, held: WireValue | undefined, masking = ofApi): Result<WireValue, string> {
-  const { mask, hide, isMasked } = masking;
+/** Returns an option's new value, with each masked secret replaced by the real, current one. */
+export function fillHidden(
+  name: string,
+  given: WireValue,
+  held: WireValue | undefined,
+  mask = redacted,
+): Result<WireValue, string> {
   let isComplete = true;
-  const fill = (value: WireValue, known: WireValue | undefined): WireValue => {
+  const fill = (value: WireValue, known: Held): WireValue => {
     if (isWireList(value)) {
       // Two items may differ only in their secrets, so each is used once.
-      const unused = isWireList(known) ? [...known] : [];
+      const unused = isWireList(known.real) ? known.real.map((_, index) => partOf(known, index)) : [];
       return value.map((item) => {
-        const at = unused.findIndex((candidate) => hideIn(candidate, masking) === item);
-        return fill(item, at < 0 ? undefined : unused.splice(at, 1)[0]);
+        const at = unused.findIndex(({ shown }) => shown === item);
+        const [match = nothing] = at < 0 ? [] : unused.splice(at, 1);
+        return fill(item, match);
       });
     }
-    if (isWireObject(value)) {
-      const members = isWireObject(known) ? known : {};
-      return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, fill(member, members[name])]));
-    }
-    if (value !== mask && !(typeof value === 'string' && isMasked(value))) return value;
-    if (typeof known === 'string' && (value === mask || hide(known) === value)) return known;
+    if (isWireObject(value))
+      return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, fill(member, partOf(known, key))]));
+
+    if (typeof value !== 'string' || !value.includes(mask)) return value;
+    if (typeof known.real === 'string' && (value === mask || value === known.shown)) return known.real;
     isComplete = false;
     return value;
   };
-  const filled = fill(given, held);
+
+  const filled = fill(given, held === undefined ? nothing : { real: held, shown: hideIn(name, held, mask) });
   return isComplete ? ok(filled) : err(`enter the actual password: ${mask} is only a placeholder for an unchanged one`);
+}
+
+const nothing: Held = { real: undefined, shown: undefined };
+
+function partOf({ real, shown }: Held, key: string | number): Held {
+  const part = (whole: WireValue | undefined): WireValue | undefined => {
+    if (isWireList(whole)) return typeof key === 'number' ? whole[key] : undefined;
+    return isWireObject(whole) ? whole[key] : undefined;
+  };
+  return { real: part(real), shown: part(shown) };
 }

@@ -6,7 +6,7 @@
 import { quoteName, versionWithoutSubscriptions } from '../../base/influx-schema.ts';
 import { DroppedWrites, subscriberStatistics } from '../../health/dropped-writes.ts';
 import { warning, type Warning } from '../../health/warnings/warning.ts';
-import { hidePasswords } from '../../base/hide-passwords.ts';
+import { maskedText } from '../../base/find-secrets.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Logger } from '../log/log.ts';
 import type { InfluxClient } from './influx-client.ts';
@@ -155,7 +155,7 @@ class Links {
       const ran = await client.query(statement);
       if (!ran.ok) return err(`${statement}: ${ran.error}`);
       this.#done.add(statement);
-      logger.info('changed subscription', ['statement', hidePasswords(statement)]);
+      logger.info('changed subscription', ['statement', maskedText(statement)]);
     }
     this.count = plan.subscribed.length;
     logNew(logger, plan.foreign, this.#foreign);
@@ -193,7 +193,7 @@ function logNew(logger: Logger, foreign: readonly Subscription[], known: readonl
 
 function logFailure(logger: Logger, error: string, isLate: boolean): void {
   // Mask credentials in the error, because the subscription's address contains this member's token.
-  logger[isLate ? 'error' : 'info']('cannot link subscriptions, trying again', ['err', hidePasswords(error)]);
+  logger[isLate ? 'error' : 'info']('cannot link subscriptions, trying again', ['err', maskedText(error)]);
 }
 
 /**

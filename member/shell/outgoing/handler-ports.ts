@@ -1,6 +1,6 @@
 /** The real implementation of each port in `member/handlers/ports.ts`. */
 import { errorText } from '../../base/error-text.ts';
-import { hidePasswords } from '../../base/hide-passwords.ts';
+import { maskedLogins } from '../../base/find-secrets.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import {
   attemptTimeoutMs,
@@ -87,7 +87,7 @@ async function sendHttp(
   if (outcome.kind !== 'failed')
     return ok({ status: outcome.status, body: outcome.body, retryAfterMs: retryAfterMs(outcome.headers, Date.now()) });
   // Strip the query string from the error message, because it may contain a secret key.
-  const shownUrl = hidePasswords(url);
+  const shownUrl = maskedLogins(url);
   const reason = outcome.reason.replaceAll(shownUrl, shownUrl.replace(/\?.*/s, ''));
   return err({ kind: outcome.cause === 'invalid' ? 'sender-refused' : (outcome.cause ?? 'unavailable'), reason });
 }

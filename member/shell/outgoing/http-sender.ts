@@ -12,7 +12,7 @@ import { authoritiesOf, systemAuthorities } from './authorities.ts';
 import { BlacklistError, type Blacklist } from './blacklist.ts';
 import { followingRedirects } from './redirects.ts';
 import { proxyFor, proxyHeaders, serverNameOf, TunnelAgent, type Environment, type Proxy } from './proxy.ts';
-import { hidePasswords } from '../../base/hide-passwords.ts';
+import { maskedLogins } from '../../base/find-secrets.ts';
 import { hideSent } from '../../base/hide-sent.ts';
 
 export interface OutgoingRequest {
@@ -92,7 +92,7 @@ function createTargets(environment: Environment, blacklist: Blacklist | null): (
   return (url) => {
     const known = kept.get(url);
     if (known !== undefined) return known;
-    if (!URL.canParse(url)) return `parse ${hidePasswords(url)}: invalid URL`;
+    if (!URL.canParse(url)) return `parse ${maskedLogins(url)}: invalid URL`;
     const parsed = new URL(url);
     if (parsed.protocol !== 'http:' && parsed.protocol !== 'https:')
       return `unsupported protocol scheme ${JSON.stringify(parsed.protocol.slice(0, -1))}`;
@@ -336,5 +336,5 @@ function collect(
 
 /** Describes the request for error messages, which appear in logs and responses. */
 function shownRequest({ method, url }: OutgoingRequest): string {
-  return `${method} ${hidePasswords(url)}`;
+  return `${method} ${maskedLogins(url)}`;
 }

@@ -2,8 +2,8 @@
  * Follows the redirects that repeat a request elsewhere: 307 and 308. The others would turn a POST into a GET, whose
  * success says nothing about the data, so they are returned as they are.
  */
-import { hidePasswords } from '../../base/hide-passwords.ts';
-import { isSecretName } from '../../base/secret-names.ts';
+import { maskedLogins } from '../../base/find-secrets.ts';
+import { isSecret } from '../../base/secret.ts';
 import type { HttpSender, OutgoingOutcome, OutgoingRequest } from './http-sender.ts';
 
 const mostRedirects = 10;
@@ -16,11 +16,11 @@ export function followingRedirects(send: HttpSender['send']): HttpSender['send']
         const to = locationOf(outcome, request.url);
         if (to === undefined) return done(redirects === 0 ? outcome : afterRedirect(outcome, first.url, request.url));
         if (redirects === mostRedirects) {
-          const reason = `${first.method} ${hidePasswords(first.url)}: stopped after ${mostRedirects} redirects`;
+          const reason = `${first.method} ${maskedLogins(first.url)}: stopped after ${mostRedirects} redirects`;
           return done({ kind: 'failed', reason });
         }
         if (request.isBodySecret === true && !isSameServer(new URL(request.url), to)) {
-          const reason = `${first.method} ${hidePasswords(first.url)}: redirected to ${to.host}, which must not get the key in the body`;
+          const reason = `${first.method} ${maskedLogins(first.url)}: redirected to ${to.host}, which must not get the key in the body`;
           return done({ kind: 'failed', reason, cause: 'invalid' });
         }
         const spentMs = Math.floor(performance.now() - startMs);
@@ -50,7 +50,9 @@ function redirected(request: OutgoingRequest, to: URL): OutgoingRequest {
     return { ...request, url: url.href };
   }
   const headers = Object.fromEntries(
-    Object.entries(request.headers).filter(([name]) => !isSecretName(name) && name.toLowerCase() !== 'host'),
+    Object.entries(request.headers).filter(
+      ([name, value]) => !isSecret(name, String(value), 'request') && name.toLowerCase() !== 'host',
+    ),
   );
   const { cert: _cert, key: _key, ...tls } = request.tls ?? { isInsecure: false };
   return { ...request, url: to.href, headers, tls };
@@ -59,6 +61,6 @@ function redirected(request: OutgoingRequest, to: URL): OutgoingRequest {
 /** An error names only the server of the new URL, because its path and query may hold secrets that nobody masks. */
 function afterRedirect(outcome: OutgoingOutcome, firstUrl: string, lastUrl: string): OutgoingOutcome {
   if (outcome.kind === 'answer') return outcome;
-  const shown = `${hidePasswords(firstUrl)}, redirected to ${new URL(lastUrl).host}`;
-  return { ...outcome, reason: outcome.reason.replace(hidePasswords(lastUrl), () => shown) };
+  const shown = `${maskedLogins(firstUrl)}, redirected to ${new URL(lastUrl).host}`;
+  return { ...outcome, reason: outcome.reason.replace(maskedLogins(lastUrl), () => shown) };
 }

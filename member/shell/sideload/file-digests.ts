@@ -1,11 +1,28 @@
 /** Digests of a sideload folder, by which members and projects are compared. Comments and layout don't count. */
 import { createHash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { objectWithoutSecrets } from '../../base/find-secrets.ts';
 import type { SideloadFiles } from '../../pipeline/ports/node-ports.ts';
 
 /** By path. A file without values is left out. So is what looks like a secret, or a digest could confirm a guess. */
 export function fileDigests(files: SideloadFiles): Record<string, string> {
   return digestsOf(files, objectWithoutSecrets);
+}
+
+const mostOlderSecrets = 8;
+
+/** Members before 1.0.0 find fewer secrets. So these are the digests of each file with every choice of its secrets left in. */
+export function olderFileDigests(files: SideloadFiles): Record<string, readonly string[]> {
+  const digests = Array.from(files, ([path, values]) => {
+    const clean = objectWithoutSecrets(Object.fromEntries(values));
+    const secrets = [...values].filter(([name, value]) => !isDeepStrictEqual(value, clean[name]));
+
+    let forms = [clean];
+    for (const [name, value] of secrets.slice(0, mostOlderSecrets))
+      forms = forms.flatMap((form) => [form, { ...form, [name]: value }]);
+    return [path, forms.slice(1).map(digestOf)] as const;
+  });
+  return Object.fromEntries(digests.filter(([, older]) => older.length > 0));
 }
 
 const known = new WeakMap<SideloadFiles, string>();

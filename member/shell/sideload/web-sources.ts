@@ -2,7 +2,7 @@
  * The sideload sources that are fetched over HTTP: a URL, or the name of an `[[httppost]]` endpoint. Each is fetched
  * once, shared by all nodes that name it, and fetched again on a reload. A failed reload keeps the previous values.
  */
-import { hidePasswords } from '../../base/hide-passwords.ts';
+import { maskedText } from '../../base/find-secrets.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { SideloadFiles, SideloadPort } from '../../pipeline/ports/node-ports.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
@@ -51,7 +51,7 @@ export function createWebSources({ sender, endpoint }: WebAccess): WebSources {
     else if (isFirst) forget(source, shared);
     const outcome = files.ok
       ? ok(undefined)
-      : err(`failed to fetch sideload data from ${hidePasswords(source)}: ${files.error}`);
+      : err(`failed to fetch sideload data from ${maskedText(source)}: ${files.error}`);
     if (isFirst) for (const { loaded } of shared.users) loaded(outcome);
     return outcome.ok ? [] : [outcome.error];
   };

@@ -20,7 +20,7 @@ it("gives the same digest for any password, so that it can't confirm a guess", (
   const all = (secret) => [
     scriptDigests(`.token('${secret}')`),
     optionDigests({ url: `http://joe:${secret}@pager`, headers: { Authorization: secret } }),
-    varDigests({ password: { type: 'string', value: secret, description: '' } }),
+    varDigests({ password: { type: 'string', value: secret, description: '' } }, 'var password string'),
   ];
   expect(all('one')).toEqual(all('two'));
   expect(optionDigests({ url: 'http://a' })).not.toEqual(optionDigests({ url: 'http://b' }));

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { digestText } from '../../api/hidden.ts';
-import { scriptWithoutSecrets, valueWithoutSecrets } from '../../base/find-secrets.ts';
+import { scriptWithoutSecrets, valueWithoutSecrets, variableCleaner, placeholder } from '../../base/find-secrets.ts';
 import { isObject } from '../../base/shape.ts';
 import type { GoJson } from '../json/go-json.ts';
 
@@ -30,11 +30,17 @@ export function optionDigests(options: unknown): GoJson {
     : null;
 }
 
-export function varDigests(vars: unknown): GoJson {
+/** Only the script tells which vars are secret. Without it, any text may be. */
+export function varDigests(vars: unknown, script: unknown): GoJson {
   if (!isObject(vars)) return null;
+  const clean = typeof script === 'string' ? variableCleaner(script) : withoutTexts;
   return mapped(vars, (name, one) =>
-    isObject(one) ? valueDigests(one, { ...one, value: valueWithoutSecrets(name, one['value']) }, true) : null,
+    isObject(one) ? valueDigests(one, { ...one, value: clean(name, one['value']) }, true) : null,
   );
+}
+
+function withoutTexts(name: string, value: unknown): unknown {
+  return typeof value === 'string' && value !== '' ? placeholder : valueWithoutSecrets(name, value);
 }
 
 /** `cleaned` is `value` without its secrets, and has the same form. */

@@ -15,17 +15,23 @@ export function withoutSecrets(value: unknown, showsDigests = false): GoJson {
   // Every answer consists of values that can be written as JSON.
   if (!isObject(value)) return value as GoJson;
   return Object.fromEntries(
-    Object.entries(value).map(([key, member]) => [key, shownMember(key, member, value['kind'], showsDigests)]),
+    Object.entries(value).map(([key, member]) => [key, shownMember(key, member, value, showsDigests)]),
   );
 }
 
-/** `kind` is that of the observation, if the key belongs to one. */
-function shownMember(key: string, value: unknown, kind: unknown, showsDigests: boolean): GoJson {
+/** `holder` is the object that has the key. If it is an observation, it has a `kind`. */
+function shownMember(
+  key: string,
+  value: unknown,
+  holder: Readonly<Record<string, unknown>>,
+  showsDigests: boolean,
+): GoJson {
+  const { kind, script } = holder;
   switch (key) {
     case 'script':
       return showsDigests ? scriptDigests(String(value)) : `// ${hiddenText}\n`;
     case 'vars':
-      return showsDigests ? varDigests(value) : {};
+      return showsDigests ? varDigests(value, script) : {};
     case 'options':
       if (showsDigests) return optionDigests(value);
       return isObject(value) ? Object.fromEntries(Object.keys(value).map((name) => [name, hiddenText])) : null;

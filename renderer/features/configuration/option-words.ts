@@ -1,7 +1,7 @@
 /** UI text for the kapacitor.conf options: defaults, allowed values, end-of-line notes, and quick fixes. */
 import type { ConfigCheck, ConfigValue, MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import type { Field, FieldKind } from '../../../member/base/config-fields.ts';
-import { hidePasswords } from '../../../member/base/hide-passwords.ts';
+import { maskedText } from '../../../member/base/find-secrets.ts';
 import { tomlEntries, tomlEntry, valueText } from '../../../member/base/toml-text.ts';
 import { variableOf } from '../../../member/config/environment.ts';
 import { tomlValue } from '../../../member/config/print.ts';
@@ -55,7 +55,7 @@ export function fixFor(field: Field<unknown>, written: string): string | null {
 
 /** Secrets are only compared, never shown. URLs are shown without their passwords. */
 export function shownValue(path: string, { text }: Pick<ConfigValue, 'text'>): string {
-  return optionAt(path)?.field.secret === true && text !== '""' ? '(a secret)' : hidePasswords(text);
+  return optionAt(path)?.field.secret === true && text !== '""' ? '(a secret)' : maskedText(text);
 }
 
 /**

@@ -13,11 +13,9 @@ import { fillHidden, hideIn } from '../../../member/config/overrides/hidden-opti
 import { recordOf, textOf, type JsonObject } from '../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { handlerKeys, ignoredKeys } from '../../../member/tasks/load/definition.ts';
-import { formMasking } from '../../shared/text/secrets.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 
 const dots = '••••••••';
-const masking = formMasking(dots);
 const written = { lineWidth: 0, singleQuote: true } as const;
 
 export function handlerText({ id, topic, kind, match, options }: HandlerSpec): string {
@@ -34,7 +32,7 @@ export function handlerText({ id, topic, kind, match, options }: HandlerSpec): s
   ).trimEnd();
 }
 
-/** Masks secret options, headers that usually hold secrets, and the keys and passwords in URLs. */
+/** Masks secret options, secret headers, and the keys and passwords in URLs. */
 function hideSecrets(kind: string, options: JsonObject): JsonObject {
   const fields = handlerKind(kind)?.form.fields ?? [];
   return mapOptions(options, (value, name) => {
@@ -42,7 +40,7 @@ function hideSecrets(kind: string, options: JsonObject): JsonObject {
     if (field?.isSecret === true && value !== '') return dots;
     // A template is no secret, and could not be edited around a mask.
     const isTemplate = field?.shape === 'json' || field?.shape === 'lines';
-    return isTemplate ? value : hideIn(value, masking);
+    return isTemplate ? value : hideIn(name, value, dots);
   });
 }
 
@@ -53,7 +51,7 @@ function mapOptions(options: JsonObject, change: (value: JsonValue, name: string
 
 /** The first option with a mask that `readHandler` could not restore. Such a handler must not be saved. */
 export function maskedOption({ options }: HandlerSpec): string | undefined {
-  return Object.entries(options ?? {}).find(([, value]) => masking.isMasked(JSON.stringify(value)))?.[0];
+  return Object.entries(options ?? {}).find(([, value]) => JSON.stringify(value).includes(dots))?.[0];
 }
 
 export interface TextProblem {
@@ -91,7 +89,7 @@ export function readHandler(text: string, saved: HandlerSpec | null): Result<Han
     return err({ line: lineOf('options'), message: 'options must have keys, such as channel.' });
   const given = options === undefined || options === null ? null : recordOf(options);
   const real = (shown: JsonValue, name: string): unknown => {
-    const filled = fillHidden(shown, saved?.options?.[name], masking);
+    const filled = fillHidden(name, shown, saved?.options?.[name], dots);
     return filled.ok ? filled.value : shown;
   };
   return ok({
@@ -155,7 +153,7 @@ export function defineCommand(handler: HandlerSpec, member?: { readonly api: str
   const hidden = options === null ? null : hideSecrets(kind, options);
   const json = JSON.stringify({ topic, id, kind, match, options: hidden });
   const file = `${id}.json`;
-  if (masking.isMasked(json)) return kapacitorCommand(member, 'define-topic-handler', file);
+  if (json.includes(dots)) return kapacitorCommand(member, 'define-topic-handler', file);
   // In sh and zsh, `echo` would turn the JSON's `\n` into a line break.
   const print = userShell === 'posix' ? `printf '%s\\n'` : 'echo';
   return inSequence([

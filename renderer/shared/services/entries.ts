@@ -5,10 +5,10 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import { parseJson } from '../../../member/base/text-checks.ts';
 import type { WireValue } from '../../../member/base/wire-value.ts';
+import { redacted } from '../../../member/base/find-secrets.ts';
 import { fillHidden, hideIn } from '../../../member/config/overrides/hidden-options.ts';
 import { isSectionName, sections, type SectionName } from '../../../member/config/schema.ts';
 import { checkValue, readValue } from '../../../member/config/value.ts';
-import { formMasking } from '../text/secrets.ts';
 
 /** A section such as `[smtp]`, or one entry of a list such as `[[slack]]`. */
 export interface Entry {
@@ -43,16 +43,19 @@ export function isInUse({ section, options }: Entry): boolean {
   return section === 'httppost' ? options['url'] !== sections.httppost.builtIn?.['url'] : options['enabled'] !== false;
 }
 
-/** Our members use the same mask for what they hide themselves. */
-const masking = formMasking('[REDACTED]');
+/** Our members use the same mask for what they hide themselves. An original hides neither a header nor the key in a URL. */
+export const hasMask = (text: string): boolean => text.includes(redacted);
 
-export const hasMask = (text: string): boolean => masking.isMasked(text);
+/** Any table of texts that a service has may go into a request. */
+function nameFor(value: unknown): string {
+  return isObject(value) && Object.values(value).every((text) => typeof text === 'string') ? 'headers' : '';
+}
 
 // The casts are safe, because members and forms give only JSON values.
-export const masked = (value: unknown): unknown => hideIn(value as WireValue, masking);
+export const masked = (value: unknown): unknown => hideIn(nameFor(value), value as WireValue);
 /** Puts the secrets of `held` in place of the masks. Fails if a text was edited around its mask. */
 export const unmasked = (value: unknown, held: unknown): Result<unknown, string> =>
-  fillHidden(value as WireValue, held as WireValue, masking);
+  fillHidden(nameFor(held), value as WireValue, held as WireValue);
 
 /** A list has one item on each line, and a table one `name: value`. */
 export function textOf(value: unknown): string {
@@ -67,10 +70,10 @@ export function valueOf(field: Field<unknown>, text: string, held?: unknown): Re
   const value = typed(field, text);
   if (value === undefined) return err('Write one name: value on each line.');
   // The mask stays until the change is sent, because each member may have another secret.
-  if (masking.isMasked(text))
+  if (hasMask(text))
     return unmasked(value, held).ok
       ? ok(value)
-      : err(`Enter the whole value. ${masking.mask} only stands for one that stays as it is.`);
+      : err(`Enter the whole value. ${redacted} only stands for one that stays as it is.`);
   const read = readValue(field, value);
   const checked = read.ok ? checkValue(field, read.value) : read;
   return checked.ok ? ok(value) : err(`This ${checked.error}.`);

@@ -4,7 +4,7 @@ import type { EffectiveConfig } from '../../../member/api/effective-config.ts';
 import type { Field } from '../../../member/base/config-fields.ts';
 import { formatGoDuration } from '../../../member/base/duration.ts';
 import { grouped } from '../../../member/base/grouped.ts';
-import { hidePasswords } from '../../../member/base/hide-passwords.ts';
+import { maskedText } from '../../../member/base/find-secrets.ts';
 import { isMeantToDiffer, isPerMemberOption } from '../../../member/base/placement.ts';
 import { tomlValue } from '../../../member/config/print.ts';
 import { optionAt, sections, type OptionPlace, type SectionName } from '../../../member/config/schema.ts';
@@ -190,7 +190,7 @@ export function compareFiles(configs: readonly ReadConfig[]): readonly FileOptio
 
   return Array.from(grouped(held, ({ path }) => path)).flatMap(([path, values]): FileOption[] => {
     const place = optionAt(path);
-    const [usual, ...others] = versionsOf(values, (value) => hidePasswords(textOf(value)));
+    const [usual, ...others] = versionsOf(values, (value) => maskedText(textOf(value)));
     if (place === undefined || usual === undefined) return [];
 
     const { section, key, field } = place;

@@ -5,7 +5,7 @@ import { maskedText } from '../../../member/base/find-secrets.ts';
 import { hideSecrets, possibleKeysIn } from '../../../member/base/hide-secrets.ts';
 import { isMeantToDiffer, isPerMemberOption } from '../../../member/base/placement.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import { isSecretName } from '../../../member/base/secret-names.ts';
+import { isSecret } from '../../../member/base/secret.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import { sections } from '../../../member/config/schema.ts';
 import type { ApiChange } from '../api/member-api.ts';
@@ -95,10 +95,12 @@ export function shownValues({ section, values }: ServiceChange): ServiceChange['
 /** Masks an answer. A receiver may repeat a key that it refuses, without saying that it is one. */
 export function maskedAnswer(text: string, { section, values = {} }: EntryName & Partial<ServiceChange>): string {
   const entered = Object.entries(values).flatMap(([key, value]) => {
-    const isSecret = fieldsOf(section)[key]?.secret === true;
-    if (isObject(value))
-      return Object.entries(value).flatMap(([name, one]) => (isSecret || isSecretName(name) ? textOf(one) : []));
-    return isSecret ? [textOf(value), ...possibleKeysIn(textOf(value))] : [];
+    const isHidden = fieldsOf(section)[key]?.secret === true;
+    if (isObject(value)) {
+      const texts = Object.entries(value).map(([name, one]) => ({ name, text: textOf(one) }));
+      return texts.filter(({ name, text }) => isHidden || isSecret(name, text, 'request')).map(({ text }) => text);
+    }
+    return isHidden ? [textOf(value), ...possibleKeysIn(textOf(value))] : [];
   });
   // An original names the URL that it has failed to reach, and a webhook's key can be short.
   const inUrls = (text.match(/https?:\/\/[^\s"]*[^\s":]/g) ?? []).flatMap(possibleKeysIn);

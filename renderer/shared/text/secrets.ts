@@ -1,47 +1,20 @@
 /** Finds secrets in configurations and definitions, so that the UI can mask them with dots. */
-import { maskedText, textWithoutSecrets } from '../../../member/base/find-secrets.ts';
-import { secretNames } from '../../../member/base/secret-names.ts';
+import { secretsInScript, secretsInText, type SecretSpan } from '../../../member/base/secret-spans.ts';
 import { tomlEntries } from '../../../member/base/toml-text.ts';
-import type { Masking } from '../../../member/config/overrides/hidden-options.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import type { Span } from '../../ui/hidden-text.tsx';
 
-/**
- * Matches named secrets, such as `password = "…"`, `"token": "…"`, `.token('…')`, `.header('Authorization', '…')` and
- * `var token = '…'`.
- */
-const named = new RegExp(String.raw`(?:${secretNames})["']?\s*[=:(,]\s*(["'])((?:\\.|(?!\1)[^\\\n])+)\1`, 'gi');
-/** Matches the password in a URL such as `http://user:password@host`. */
-const login = /\/\/[^\s/:@?#"']*:([^\s/?#"']+)@/g;
 const quoted = /^("""|'''|["'])([\s\S]*)\1$/;
 
-/** What a form masks. An original's API hides neither a header nor the key in a URL. */
-export function formMasking(mask: string): Masking {
-  return { mask, hide: (text) => maskedText(text, mask), isMasked: (text) => text.includes(mask) };
-}
-
-/** Finds secrets in any text: values whose names mark them as secret, and passwords and keys in URLs. */
+/** Finds the secrets in any text, which may be a script or have one in it. */
 export function secretsIn(text: string): readonly Span[] {
-  const before = (match: RegExpExecArray, secret: string, rest: number): Span => {
-    const to = match.index + match[0].length - rest;
-    return { from: to - secret.length, to };
-  };
-  return inOrder([
-    ...Array.from(text.matchAll(named), (match) => before(match, match[2] ?? '', 1)),
-    ...Array.from(text.matchAll(login), (match) => before(match, match[1] ?? '', 1)),
-    ...keysIn(text),
-  ]);
+  return inOrder([...secretsInScript(text), ...secretsInText(text)].map(shownSpan));
 }
 
-function keysIn(text: string): readonly Span[] {
-  const spans: Span[] = [];
-  textWithoutSecrets(text, ({ text: key, by }) => {
-    if (by === 'login') return key;
-    for (let from = text.indexOf(key); from >= 0; from = text.indexOf(key, from + key.length))
-      spans.push({ from, to: from + key.length });
-    return key;
-  });
-  return spans;
+/** A login keeps its user and its `@`. */
+function shownSpan({ from, text, by }: SecretSpan): Span {
+  const to = from + text.length;
+  return by === 'login' ? { from: from + text.indexOf(':') + 1, to: to - 1 } : { from, to };
 }
 
 /** Secrets in a kapacitor.conf, including the values of options that are always secret, such as Slack's `url`. */

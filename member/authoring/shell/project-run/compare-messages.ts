@@ -13,7 +13,7 @@ export interface Message extends SentMessage {
 }
 
 export function messageOf({ handler, atMs, event: { level, id, message, task, isGroup }, delivery }: Sent): Message {
-  const text = (isMasked?: () => boolean): string => {
+  const text = (isMasked = true): string => {
     const secrets = delivery.secrets.filter((one) => !one.includes('${'));
     const { line, url, headers, body } = describeRequest(delivery.request, secrets, isMasked);
     const first = url === null ? line : `${line.split(' ', 1).join('')} ${url}`;
@@ -33,12 +33,7 @@ export function messageOf({ handler, atMs, event: { level, id, message, task, is
     message,
     madeBy: isGroup === true ? 'group' : task === '' ? 'aggregate' : 'task',
     shown: () => text(),
-    hasPart: (part) =>
-      readings(text()).some((one) => one.includes(part)) ||
-      hasUnmasked(
-        text(() => false),
-        part,
-      ),
+    hasPart: (part) => readings(text()).some((one) => one.includes(part)) || hasUnmasked(text(false), part),
   };
 }
 

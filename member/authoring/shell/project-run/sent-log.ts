@@ -51,7 +51,7 @@ export function differencesOf(before: readonly Sent[], after: readonly Sent[]): 
   return [...found, ...[...unpaired.values()].flat().map((sent) => differenceOf('lost', sent))];
 }
 
-const unmasked = ({ delivery }: Sent) => describeRequest(delivery.request, [], () => false);
+const unmasked = ({ delivery }: Sent) => describeRequest(delivery.request, [], false);
 
 /** The gravest one, or none. */
 function alterationsOf(before: Sent, after: Sent): SentDifference[] {

@@ -9,7 +9,7 @@ import type { SideloadFiles } from '../../../pipeline/ports/node-ports.ts';
 import { SideloadNode } from '../../../pipeline/nodes/sideload/sideload.ts';
 import type { SideloadFolders } from '../../preview/input.ts';
 import { jsonVars } from '../../../tasks/json-vars.ts';
-import { fileDigests } from '../../../shell/sideload/file-digests.ts';
+import { fileDigests, olderFileDigests } from '../../../shell/sideload/file-digests.ts';
 import { readFolder } from '../../../shell/sideload/sideload-sources.ts';
 import { sourceFolder } from '../../../shell/sideload/source-folder.ts';
 
@@ -53,14 +53,15 @@ export function sideloadCopies(
     const { script, vars = {}, status } = definition?.body ?? {};
     return status === 'enabled' && String(script).includes('sideload') ? sourcesIn(String(script), Object(vars)) : [];
   });
-  return [...new Set(sources)].flatMap((source) => {
+  return [...new Set(sources)].flatMap((source): SideloadCopy[] => {
     const path = sourceFolder(source);
     const folder = path.ok ? copyOf(path.value, dir) : undefined;
     if (folder === undefined) return [];
     const copy = relative(dir, folder).replaceAll(sep, '/');
     if (isIgnored(copy)) return [];
     const read = readFolder(folder, unlogged);
-    return [{ source, copy, ...(read.ok ? { files: fileDigests(read.value) } : { files: {}, error: read.error }) }];
+    if (!read.ok) return [{ source, copy, files: {}, error: read.error }];
+    return [{ source, copy, files: fileDigests(read.value), olderFiles: olderFileDigests(read.value) }];
   });
 }
 

@@ -8,6 +8,7 @@ import { isWireList, isWireObject, plainJson, type WireObject, type WireValue } 
 import { fedTopics } from '../../../handlers/check/routes.ts';
 import { prepareForCore } from '../../../handlers/handlers.ts';
 import { hideSecrets } from '../../../base/hide-secrets.ts';
+import { optionParts } from '../../../base/option-path.ts';
 import { compileMatch } from '../../../handlers/match.ts';
 import type { CheckOptions } from '../../../pipeline/check/finding.ts';
 import { handlerDifferences } from '../../../pipeline/check/handler-differences.ts';
@@ -131,10 +132,10 @@ export function readHandler(
     ...valueTraps(source),
     ...(isOverlaid && version === 1 ? droppedKeys(source, given, more) : []),
   ];
-  const entries = isWireObject(written) ? Object.entries(written) : [];
+  const entries = isWireObject(written) ? [...optionParts(written)] : [];
   return {
     ...fileOf(source, { name: { kind: 'handler', id, topic }, body }, findings),
-    variableOptions: entries.filter(([, value]) => variablesIn(value).length > 0).map(([key]) => key),
+    variableOptions: entries.filter(([, value]) => variablesIn(value as WireValue).length > 0).map(([key]) => key),
     variableNames: [...names],
     ...(isUnfilled ? { isUnfilled } : {}),
   };

@@ -1,7 +1,7 @@
 /** Finds the values in a project's files that are valid, but don't mean what their author most likely meant. */
 import { isPair, isScalar, parseDocument, visit } from 'yaml';
 import { ignoredRules } from '../../../base/check-ignore.ts';
-import { secretNames } from '../../../base/secret-names.ts';
+import { isSecret } from '../../../base/secret.ts';
 import { templateAction } from '../../../base/text-search.ts';
 import { isWireList, isWireObject, type WireObject, type WireValue } from '../../../base/wire-value.ts';
 import { commentedValues } from '../../../base/yaml-comments.ts';
@@ -43,8 +43,6 @@ function durationTraps(what: string, value: WireValue | undefined): readonly Tra
     : [];
 }
 
-const holdsKey = new RegExp(`(?:${secretNames}|url|headers)$`, 'i');
-
 function trapsIn(value: WireValue, path: readonly string[]): readonly Trap[] {
   if (isWireList(value)) return value.flatMap((one) => trapsIn(one, path));
   if (isWireObject(value)) return Object.entries(value).flatMap(([key, one]) => trapsIn(one, [...path, key]));
@@ -60,7 +58,8 @@ function scalarTraps(value: WireValue, name: string, path: readonly string[]): r
     ];
   if (typeof value !== 'string')
     return isOption && /^(timeout|interval)$/.test(name) ? durationTraps(`"${name}"`, value) : [];
-  const isBroken = /^[^\n]+\n$/.test(value) && path.some((key) => holdsKey.test(key));
+  const holdsKey = (key: string): boolean => /(?:url|headers)$/i.test(key) || isSecret(key, value.trim(), 'definition');
+  const isBroken = /^[^\n]+\n$/.test(value) && path.some(holdsKey);
   const lookAlike =
     name === 'description' ? undefined : variableIn(isOption ? value.replace(/\$\$\{|\$\{[A-Za-z_]\w*\}/g, '') : value);
   return [

@@ -4,7 +4,7 @@
  */
 import { handlerIdOf, handlerPrefix, isFormerHandler, matchFor } from '../../../../electron/contract/rule-handler.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
-import { isSecretName } from '../../../../member/base/secret-names.ts';
+import { isSecret } from '../../../../member/base/secret.ts';
 import { isObject } from '../../../../member/base/shape.ts';
 import { isStorableOption, type Destination } from '../../../shared/rules/new-task.ts';
 
@@ -120,7 +120,9 @@ export function withoutReplacedEndpoint(destination: Destination, saved: Handler
 export function foreignCredentials(destination: Destination, saved: HandlerSpec | undefined): readonly string[] {
   const { headers, url } = destination.options;
   const isOtherHost = replacesEndpoint(destination, saved) || originOf(url) !== originOf(saved?.options?.['url']);
-  return isOtherHost && isObject(headers) ? Object.keys(headers).filter(isSecretName) : [];
+  if (!isOtherHost || !isObject(headers)) return [];
+
+  return Object.keys(headers).filter((name) => isSecret(name, String(headers[name]), 'request'));
 }
 
 /** Credentials stay with their host, unless the user keeps them for this one. */

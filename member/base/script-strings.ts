@@ -1,0 +1,161 @@
+/**
+ * Finds out what a script uses its strings and variables for, so that a key is found under any variable's name. It
+ * reads only tokens, because a script that doesn't compile has secrets too.
+ */
+import type { Place } from './secret.ts';
+
+/** The name and the place that a value gets where it is used. */
+export interface Use {
+  readonly name: string;
+  readonly place: Place;
+}
+
+/** A string without its quotes. `from` is its offset in the script. */
+export interface UsedString extends Use {
+  readonly text: string;
+  readonly from: number;
+}
+
+export interface ScriptUses {
+  readonly strings: readonly UsedString[];
+  /** By the variable's name. A task may give it a value. */
+  readonly variables: ReadonlyMap<string, readonly Use[]>;
+}
+
+interface Token {
+  readonly text: string;
+  readonly offset: number;
+}
+
+/** The operands of an expression such as `'Key ' + key`. */
+type Sum = readonly Token[];
+type Declarations = ReadonlyMap<string, Sum>;
+
+const isString = ({ text }: Token): boolean => text.length > 1 && text.startsWith("'");
+
+export function usesIn(script: string): ScriptUses {
+  const tokens = tokensOf(script);
+  const declared = new Map<string, Sum>();
+  const pending: (readonly [Token, Use])[] = [];
+
+  for (const [index, { text }] of tokens.entries()) {
+    const [name, sign] = [tokens[index + 1], tokens[index + 2]];
+    if (name === undefined) break;
+
+    if (text === 'var' && sign?.text === '=') {
+      const { operands } = sumAt(tokens, index + 3);
+      declared.set(name.text, operands);
+      for (const use of parameterUses(operands)) pending.push(use);
+    } else if ((text === '.' || text === '|') && sign?.text === '(') {
+      for (const use of argumentUses(name.text, argumentsAt(tokens, index + 3), declared)) pending.push(use);
+    }
+  }
+
+  return followed(pending, declared);
+}
+
+/** A variable that is used for more things than this is no key. */
+const mostUses = 16;
+
+/** Passes each use of a variable on to what the variable is made of. */
+function followed(pending: (readonly [Token, Use])[], declared: Declarations): ScriptUses {
+  const strings: UsedString[] = [];
+  const variables = new Map<string, Use[]>();
+
+  // The loop also visits what is added meanwhile.
+  for (const [token, use] of pending) {
+    if (isString(token)) {
+      strings.push({ ...use, ...contentOf(token) });
+      continue;
+    }
+
+    const uses = variables.get(token.text) ?? [];
+    const isKnown = uses.some(({ name, place }) => name === use.name && place === use.place);
+    if (isKnown || uses.length >= mostUses) continue;
+
+    variables.set(token.text, [...uses, use]);
+    for (const part of declared.get(token.text) ?? []) pending.push([part, use]);
+  }
+
+  return { strings, variables };
+}
+
+function argumentUses(property: string, sums: readonly Sum[], declared: Declarations): (readonly [Token, Use])[] {
+  const textOf = (sum: Sum | undefined): string | undefined => plainText(sum ?? [], declared);
+
+  return sums.flatMap((sum, index) => {
+    let use: Use = { name: property, place: 'definition' };
+    // A header whose name is not written here may be any.
+    if (property === 'header' && index === 1) use = { name: textOf(sums[0]) ?? 'a secret', place: 'request' };
+    if (property === 'exec' && index > 0) use = argumentUse(textOf(sums[index - 1]), textOf(sum));
+    return [...sum.map((token) => [token, use] as const), ...parameterUses(sum)];
+  });
+}
+
+/** A program's argument has the name of the flag before it, unless it is a flag itself. */
+export function argumentUse(previous: unknown, argument: unknown): Use {
+  const isFlag = (word: unknown): word is string => typeof word === 'string' && /^--?[A-Za-z][\w-]*$/.test(word);
+  return { name: isFlag(previous) && !isFlag(argument) ? previous : 'an argument', place: 'request' };
+}
+
+/** The operands that complete an address, as in `'https://pager/?key=' + key` and `'https://pager/' + key`. */
+function parameterUses(sum: Sum): (readonly [Token, Use])[] {
+  return sum.flatMap((token, index) => {
+    const previous = sum[index - 1];
+    const start = previous !== undefined && isString(previous) ? contentOf(previous).text : '';
+    const name = /[?&]([\w-]+)=$/.exec(start)?.[1];
+
+    if (name !== undefined) return [[token, { name, place: 'request' }] as const];
+    return /^https?:\/\/\S*\/$/.test(start) ? [[token, { name: 'an address', place: 'request' }] as const] : [];
+  });
+}
+
+/** The text of a single string, or of a variable that is declared as one. */
+function plainText([token, ...more]: Sum, declared: Declarations): string | undefined {
+  if (token === undefined || more.length > 0) return undefined;
+  return isString(token) ? contentOf(token).text : plainText(declared.get(token.text) ?? [], new Map());
+}
+
+function contentOf({ text, offset }: Token): Pick<UsedString, 'text' | 'from'> {
+  const quotes = text.length >= 6 && text.startsWith("'''") ? 3 : 1;
+  return { text: text.slice(quotes, -quotes), from: offset + quotes };
+}
+
+/** A string of either kind, a field's name, a comment, a pattern after its operator, a word, or any other sign. */
+const anyToken = /'''[^]*?'''|'(?:\\'|[^'])*'|"[^"]*"|\/\/.*|~ ?\/[^/]*\/|[\p{L}\d_]+|\S/gu;
+
+function tokensOf(script: string): readonly Token[] {
+  const tokens = Array.from(script.matchAll(anyToken), (match) => ({ text: match[0], offset: match.index }));
+  return tokens.filter(({ text }) => !text.startsWith('//'));
+}
+
+/** The arguments of a call, up to the first that is no sum. `start` is the index of the first. */
+function argumentsAt(tokens: readonly Token[], start: number): readonly Sum[] {
+  const sums: Sum[] = [];
+
+  for (let next = start; ; next++) {
+    const { operands, end } = sumAt(tokens, next);
+    sums.push(operands);
+    if (tokens[end]?.text !== ',') return sums;
+    next = end;
+  }
+}
+
+/** `end` is the index of the first token after the sum. */
+function sumAt(tokens: readonly Token[], start: number): { readonly operands: Sum; readonly end: number } {
+  const operands: Token[] = [];
+  let expectsOperand = true;
+  let depth = 0;
+  let end = start;
+
+  for (let token = tokens[end]; token !== undefined; token = tokens[++end]) {
+    if (expectsOperand && token.text === '(') depth++;
+    else if (!expectsOperand && token.text === ')' && depth > 0) depth--;
+    else if (!expectsOperand && token.text === '+') expectsOperand = true;
+    else if (expectsOperand && /^['\p{L}\d_]/u.test(token.text)) {
+      operands.push(token);
+      expectsOperand = false;
+    } else break;
+  }
+  return { operands, end };
+}
