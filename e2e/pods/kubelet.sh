@@ -118,4 +118,7 @@ cluster_for_members() {
 ctl() { kubectl exec kapacitor-0 -- kapacitorctl "$@"; }
 alive() { [ "$(ctl member list | grep -c '^[0-9a-f-]\{36\} ')" = "$1" ] && [ "$(ctl member list | grep -c alive)" = "$1" ]; }
 rolled() { kubectl rollout status statefulset "${1:-kapacitor}" --timeout 400s > /dev/null; }
-ask_pod() { curl -sm 2 "http://$(kubectl get pod "$1" -o 'jsonpath={.status.podIP}'):9092/$2"; }
+# A member without logins serves only its own pod, and the image has no curl.
+ask_pod() {
+  kubectl exec "$1" -- node -e "fetch('http://127.0.0.1:9092/$2', { signal: AbortSignal.timeout(2000) }).then((answer) => answer.text()).then(console.log)"
+}

@@ -89,9 +89,11 @@ function makeHost({ name, addresses, bridge, program, dir }: HostOptions): Host 
     );
   resolve(addresses);
   const config = `${dir}.conf`;
+  // To the member, the test is another computer.
+  const http = '[http]\nlog-enabled = false\nallow-without-login = true\n';
   writeFileSync(
     config,
-    `hostname = "${name}"\ndata_dir = "${dir}"\n[storage]\nboltdb = "${dir}/kapacitor.db"\n[replay]\ndir = "${dir}/replay"\n[http]\nlog-enabled = false\n[[influxdb]]\nenabled = false\nname = "default"\n`,
+    `hostname = "${name}"\ndata_dir = "${dir}"\n[storage]\nboltdb = "${dir}/kapacitor.db"\n[replay]\ndir = "${dir}/replay"\n${http}[[influxdb]]\nenabled = false\nname = "default"\n`,
   );
   const api = new MemberApi(`http://${address}:9092/kapacitor/v1`);
   // `ip netns exec` creates a private mount namespace, so the bind mount disappears when the program exits.
