@@ -79,7 +79,7 @@ const apply: Client = {
       const removals = [...extras].filter(([key]) => !keys.has(key)).map(([, name]) => name);
 
       const entries = wanted.map((authored) => ({ authored, paths: [] }));
-      return projectChanges(entries, members, { version: 6, removals });
+      return projectChanges(entries, members, { isVersion1: false, removals });
     }),
 };
 

@@ -1,12 +1,10 @@
 /** `kapacitor-lab export`: writes the definitions of a lab or a cluster into a project folder. */
 import { resolve } from 'node:path';
-import { laterWarningLines } from '../../member/api/later-warnings.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { joinLines } from '../../member/base/terminal-text.ts';
 import { fromAnyMember } from '../connections/read-connection.ts';
 import type { ExportResult } from '../contract/project.ts';
 import { exportProject } from '../deploy/folder/export-project.ts';
-import { readProjectOnce } from '../deploy/folder/project-reader.ts';
 import { readDefinitions } from '../deploy/server/definitions.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { withSilences } from '../deploy/silences/silence-calls.ts';
@@ -68,17 +66,7 @@ async function runExport(order: ExportOrder, context: Context): Promise<number> 
   const removals = secrets.map((place) => `A secret was removed from ${place}.`);
   output.event({ event: 'exported', ...exported.value });
   output.block(joinLines([`Wrote ${files.length} files to ${dir}.`, ...notes, ...removals]));
-
-  if (!order.isJson) for (const line of await fetchLaterWarnings(dir, context)) output.text(line);
   return 0;
-}
-
-/** An export has an old version, so that it can be applied as it is. This says what that version leaves as notes. */
-async function fetchLaterWarnings(dir: string, { programs }: Context): Promise<readonly string[]> {
-  const project = await readProjectOnce(programs.scriptFiles, { dir, check: { isCluster: false } });
-  return project.ok
-    ? laterWarningLines(project.value.findings ?? [])
-    : [`The files could not be checked: ${project.error}`];
 }
 
 /** Finds the cluster to read. Null stands for a lab. */

@@ -1,12 +1,12 @@
 /** `kapacitor-lab init`: writes a small project that passes its own checks and tests. It overwrites nothing. */
-import { randomBytes } from 'node:crypto';
 import { settingsFile } from '../../member/base/project-files.ts';
 import { ok } from '../../member/base/result.ts';
+import { newSettings } from '../deploy/folder/new-settings.ts';
 import { commandLine } from '../contract/shell-word.ts';
 import { ruleFiles } from '../lab/data/rule-files.ts';
 import { command } from './command.ts';
 import { jsonFlag } from './common-options.ts';
-import { initFiles, initRules, initSettings } from './init-files.ts';
+import { initFiles, initRules } from './init-files.ts';
 import { writeNewFiles } from './new-files.ts';
 import { refuse, type Output } from './output.ts';
 
@@ -25,8 +25,7 @@ export const initCommand = command({
 
 /** Writes a new project into `dir`. `resources` is the app's folder with the ready-made rules. Returns the exit code. */
 export function runInit(dir: string, resources: string, output: Output): number {
-  const projectId = `rules-${randomBytes(4).toString('hex')}`;
-  const contents = { ...ruleFiles(resources, initRules), ...initFiles, [settingsFile]: initSettings(projectId) };
+  const contents = { ...ruleFiles(resources, initRules), ...initFiles, [settingsFile]: newSettings() };
 
   // A new repository often has a README already.
   const written = writeNewFiles(dir, contents, ['README.md']);

@@ -1,7 +1,6 @@
 /** The contents of the project that `kapacitor-lab init` writes. */
 import { version } from '../../member/base/version.ts';
 import type { RuleId } from '../contract/shipped-rules.ts';
-import { usualSettings } from '../deploy/folder/export-project.ts';
 
 const packedFile = `kapacitor-lab-${version.product}.tgz`;
 /** The workflow's fallback for the package's URL. A build from a clone has none, so the user must set the variable. */
@@ -28,13 +27,7 @@ const influxLogin = `          INFLUX_URL: \${{ vars.INFLUX_URL }}
 /** The shipped rules that a new project has. Telegraf reports their data without any setting. */
 export const initRules: readonly RuleId[] = ['disk_full', 'memory_full', 'host_silent'];
 
-/** The text of a new project's `kapacitor-lab.yaml`. */
-export const initSettings = (id: string): string => `version: 7
-# Marks this project's maintenance windows, so that apply ends one when its file goes. A copy of the project needs another id.
-id: ${id}
-${usualSettings}`;
-
-/** The other files of a new project, by path. */
+/** The files of a new project beside its rules and settings, by path. */
 export const initFiles: Readonly<Record<string, string>> = {
   'README.md': `# Alert rules
 

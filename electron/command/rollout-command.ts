@@ -33,7 +33,6 @@ const syntax = defineSyntax({
     'A shared task changes everywhere at once, and all members are watched together.',
     'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
     'Without --risky, it asks before it deletes, disables or recreates something. With --json or in a pipe, it changes nothing, and exits with 1.',
-    'A project of version 2 is deployed as by apply. For an older one, --json or a pipe skips subfolders, and names them.',
     'A read-only connection refuses the changes. For a production cluster, you type its name first.',
   ],
   options: {
@@ -123,10 +122,8 @@ interface RolloutParts {
 
 /** Compares the lab with the cluster, lets the user review the changes, and rolls out the chosen ones. */
 async function rollOut(order: RolloutOrder, parts: RolloutParts): Promise<number> {
-  const { lab, environment, watchMs, isUndo, isDryRun, isJson } = order;
-  // A pipeline that was written when subfolders were not loaded must not begin to deploy an archive.
-  const isFlat = isJson || !process.stdin.isTTY || !process.stdout.isTTY;
-  const source = { lab, isUndo, isFlat, isCommand: true, ...(environment === undefined ? {} : { environment }) };
+  const { lab, environment, watchMs, isUndo, isDryRun } = order;
+  const source = { lab, isUndo, isCommand: true, ...(environment === undefined ? {} : { environment }) };
   const { output } = parts;
   const { name } = parts.settings;
 

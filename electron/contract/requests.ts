@@ -159,9 +159,7 @@ const troubleFacts = z.object({
 const rolloutSource = z.object({
   lab: z.string().min(1).max(64),
   isUndo: z.boolean().exactOptional(),
-  /** For a lab that follows a project: leaves out the files in its subfolders. */
-  isFlat: z.boolean().exactOptional(),
-  /** True for `kapacitor-lab rollout`, which treats a project of version 1 as earlier releases did. */
+  /** True for `kapacitor-lab rollout`, which fails on a broken project. */
   isCommand: z.boolean().exactOptional(),
   /** For a project, as `--env` and `--prune` of `apply`. */
   environment: z.string().min(1).max(255).exactOptional(),

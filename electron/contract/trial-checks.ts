@@ -1,7 +1,6 @@
 /** Turns the results of a trial into the lines of a review, and decides which of them block. This module has no side effects. */
 import type { AlertEvidence, SkippedTrial, TaskTrial, TrialResult } from '../../member/api/trial.ts';
 import { ignoredRules } from '../../member/base/check-ignore.ts';
-import { evidenceVersion } from '../../member/base/format-version.ts';
 import { settingsFile } from '../../member/base/project-files.ts';
 import { hasInOrder } from '../../member/base/text-search.ts';
 import type { RolloutCheck } from './connections.ts';
@@ -9,8 +8,6 @@ import type { RolloutCheck } from './connections.ts';
 export interface TrialPolicy {
   /** Whether a trial that is skipped blocks its change. */
   readonly isRequired?: boolean;
-  /** The version of the project that the changes come from. Without one, they are judged like those of the oldest. */
-  readonly version?: number;
 }
 
 /** The tasks that are tried for one change: a task itself, or a sample of a template's tasks. */
@@ -62,15 +59,13 @@ export function asNote(check: RolloutCheck): RolloutCheck {
 }
 
 function taskChecks({ draft, template }: TaskTrial, result: TrialResult, policy: TrialPolicy): readonly RolloutCheck[] {
-  const isLatest = (policy.version ?? 1) >= evidenceVersion;
   const isOfTemplate = template !== undefined;
   const ignored = ignoredRules({ text: draft.script });
 
   if ('cause' in result) {
     const check = skippedCheck(isOfTemplate ? `The task ${draft.task}` : 'It', result);
     const isIgnored = draft.script.split('\n').some((line) => hasInOrder(line, /\/\/\s*check-ignore:/, /\buntried\b/));
-    const isExcused = isIgnored || (isOfTemplate && !isLatest);
-    if (policy.isRequired !== true || isExcused) return [check];
+    if (policy.isRequired !== true || isIgnored) return [check];
 
     const text = `${check.text} ${settingsFile} requires a trial, unless the script has // check-ignore: untried.`;
     return [{ ...check, result: 'error', text }];
@@ -79,11 +74,11 @@ function taskChecks({ draft, template }: TaskTrial, result: TrialResult, policy:
   const { alerts = [], history, ...finding } = result;
   const text = isOfTemplate ? `Task ${draft.task}: ${finding.text}` : finding.text;
   const check: RolloutCheck = { of: 'data', ...finding, text };
-  const mayBlock = !isOfTemplate || history === 'regression' || (isLatest && history !== 'inherited');
+  const mayBlock = !isOfTemplate || history !== 'inherited';
 
   const evidence = alerts.map((alert) => {
     const names = [...(alerts.length > 1 ? [alert.node] : []), ...(isOfTemplate ? [`task ${draft.task}`] : [])];
-    const warns = alert.fault !== undefined && !ignored.includes(alert.fault) && isLatest;
+    const warns = alert.fault !== undefined && !ignored.includes(alert.fault);
     return evidenceCheck(alert, names.join(' of '), warns);
   });
   return [mayBlock ? check : asNote(check), ...evidence];

@@ -81,8 +81,8 @@ export async function preparePlan(
   const revealed = source.isBlind === true ? resolveDigests(source, members).members : members;
   const readable = members.map((member, index) => ({ ...member, before: revealed[index]?.before ?? member.before }));
 
-  const { version, requiresTrial: isRequired = false, sideloads = [], sharesHandlers } = source.project;
-  const order = { ...influx, project: source.dir, isRequired, version, skipsFigures: source.skipsFigures === true };
+  const { requiresTrial: isRequired = false, sideloads = [], sharesHandlers } = source.project;
+  const order = { ...influx, project: source.dir, isRequired, skipsFigures: source.skipsFigures === true };
   const checked = await checkRollout(changes, readable, programs, order, outlines);
   if (!checked.ok) return checked;
 

@@ -94,19 +94,17 @@ async function prepareProject(
   { dir, isTrusted }: { readonly dir: string; readonly isTrusted: boolean },
 ): Promise<Result<Prepared, string>> {
   const { lab, programs, lastFile, work, order } = source;
-  const { environment = null, prunes = false, isCommand = false, isFlat = false } = order;
+  const { environment = null, prunes = false, isCommand = false } = order;
   const read = await readProjectOnce(programs.scriptFiles, { dir });
   if (!read.ok) return read;
 
-  const { version, environments } = read.value;
+  const { environments } = read.value;
   const isClusterOfSeveral = source.isCluster && reached.length > 1;
   const check = await fetchCheckTarget(isClusterOfSeveral, reached);
   if (!check.ok) return check;
 
-  // For a project of version 1, the command keeps its earlier behaviour: it fills in no variables, and in a pipe
-  // (`isFlat`) it leaves out subfolders. Otherwise, only a trusted folder may read this computer's variables.
-  const isOldRollout = isCommand && version === 1;
-  const request = isOldRollout ? { isFlat } : { variables: isTrusted ? process.env : {}, leavesUnset: true };
+  // Only a trusted folder may read this computer's variables.
+  const request = { variables: isTrusted ? process.env : {}, leavesUnset: true };
   const files = await readPlanSource({ dir, environment, prunes }, { ...request, check: check.value }, programs);
 
   // A command fails on a broken project. The window shows the problem in place of the changes.
@@ -118,7 +116,7 @@ async function prepareProject(
   const loginNotes: string[] = [];
   const onTokenWithheld = (note: string) => loginNotes.push(note);
   const influx = isTrusted ? { address: files.value.project.influx, variables: process.env, onTokenWithheld } : {};
-  const plan = await preparePlan({ ...files.value, isOldRollout }, reached, programs, work, influx);
+  const plan = await preparePlan(files.value, reached, programs, work, influx);
   if (!plan.ok) return plan;
 
   const { members, changes, alerts, routes, left, sideload, warnings } = plan.value;

@@ -40,18 +40,6 @@ export const formatVersions = {
   ruleChanges: 1,
 } as const;
 
-/** The version of a project's settings from which `check` and `plan` warn for every way to write a rule. */
-export const everyWayVersion = 5;
-
-/** The version of a project's settings from which `check` and `plan` warn of a rule that has no error, but can't page. */
-export const evidenceVersion = 6;
-
-/** The version of a project's settings from which a warning about a task counts for the change of its template. */
-export const templateWarningsVersion = 7;
-
-/** The version of a project's settings from which `check` looks past every node that only passes points on. */
-export const passingNodesVersion = 7;
-
 /** The reason to refuse a parsed file, or undefined if it is not newer. `key` is the property with the version. */
 export function newerFile(format: keyof typeof formatVersions, content: unknown, key = 'version'): string | undefined {
   return newerFormat('the file', isObject(content) ? content[key] : undefined, formatVersions[format]);

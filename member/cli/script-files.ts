@@ -19,7 +19,6 @@ import { serveLanguage } from '../authoring/shell/language-server/language-serve
 import { checkFiles, filesBelow, type FoundFile } from '../authoring/shell/project/check-files.ts';
 import { projectFor } from '../authoring/shell/project/project-order.ts';
 import { ignoredLines } from '../api/ignored-lines.ts';
-import { laterWarningLines } from '../api/later-warnings.ts';
 import type { ProjectOrder } from '../api/project.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 import { tuneForShortRun } from './short-run.ts';
@@ -75,10 +74,7 @@ function check(): number {
   }
   const count = (wanted: string): number => found.filter(({ severity }) => severity === wanted).length;
   const counts = ['error', 'warning', ...(count('note') > 0 ? ['note'] : [])].map((kind) => amount(count(kind), kind));
-  if (values['json'] !== true) {
-    say([amount(checked.length, 'file'), ...counts].join(', '));
-    for (const line of laterWarningLines(checked.flatMap(({ findings }) => findings))) say(line);
-  }
+  if (values['json'] !== true) say([amount(checked.length, 'file'), ...counts].join(', '));
   return count('error') + count('warning') === 0 ? 0 : 1;
 }
 

@@ -83,7 +83,7 @@ export async function checkRollout(
   if (!checked.ok) return checked;
 
   const routes = new RouteChanges(fetched, outlines);
-  const routeChecks = await routes.checks(checked.value, order.version ?? 1);
+  const routeChecks = await routes.checks(checked.value);
   if (!routeChecks.ok) return routeChecks;
 
   const alerts = new OpenAlerts(fetched, outlines);
@@ -167,7 +167,7 @@ async function checkChanges(
   const trials = await runTrials(changes, members, programs.backtest, order);
   if (!trials.ok) return trials;
 
-  const sending = await checkSending(changes, members, order.version);
+  const sending = await checkSending(changes, members);
   if (!sending.ok) return sending;
 
   const goneSeries = await checkGoneSeries(changes, members, outlines);

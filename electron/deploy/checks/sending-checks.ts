@@ -1,10 +1,9 @@
 /** Checks whether the members can run the new and changed handlers. */
 import { findOwnOption } from '../../../member/api/own-options.ts';
-import { evidenceVersion } from '../../../member/base/format-version.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
-import { errorCheck, warningCheck, noteCheck, type Change, type ChecksByChange } from '../change.ts';
+import { errorCheck, warningCheck, type Change, type ChecksByChange } from '../change.ts';
 import { isHandler } from '../definition.ts';
 import type { HandlerDefinition } from '../server/definitions.ts';
 import { MemberServices, serviceUse, unmetNeedOn, type SendingAbility } from '../server/member-services.ts';
@@ -16,7 +15,6 @@ type MemberAbility = SendingAbility & { readonly name: string };
 export async function checkSending(
   changes: readonly Change[],
   members: readonly ReachedMember[],
-  version = 1,
 ): Promise<Result<ChecksByChange, string>> {
   const servicesByMember = new Map(members.map(({ name, api }) => [name, new MemberServices(api)]));
   const checks = new Map<Change, readonly RolloutCheck[]>();
@@ -35,7 +33,7 @@ export async function checkSending(
       abilities.push({ name, ...ability.value });
     }
 
-    checks.set(change, [...handlerChecks(wanted, abilities), ...needChecks(wanted, abilities, version)]);
+    checks.set(change, [...handlerChecks(wanted, abilities), ...needChecks(wanted, abilities)]);
   }
 
   return ok(checks);
@@ -66,13 +64,11 @@ function handlerChecks({ kind, options }: HandlerDefinition, abilities: readonly
   return checks;
 }
 
-/** Says where the handler has nowhere to send. In an older project, that is only a note. */
-function needChecks(handler: HandlerDefinition, abilities: readonly MemberAbility[], version: number): RolloutCheck[] {
-  const toCheck = version >= evidenceVersion ? warningCheck : noteCheck;
-
+/** Says where the handler has nowhere to send. */
+function needChecks(handler: HandlerDefinition, abilities: readonly MemberAbility[]): RolloutCheck[] {
   const checks: RolloutCheck[] = [];
   for (const [need, members] of grouped(abilities, (ability) => unmetNeedOn(ability, handler))) {
-    if (need !== null) checks.push(toCheck(`It can't send on ${joinNames(members)}, because ${need}.`));
+    if (need !== null) checks.push(warningCheck(`It can't send on ${joinNames(members)}, because ${need}.`));
   }
   return checks;
 }

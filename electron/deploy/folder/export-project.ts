@@ -21,6 +21,7 @@ import { unreadableLines } from '../server/unreadable.ts';
 import { silenceText, withoutPastStart } from '../silences/silence-file.ts';
 import { withMark } from './kept-secrets.ts';
 import { fullPath, placeIn } from './project-folder.ts';
+import { newSettings } from './new-settings.ts';
 
 /** The contents of the files to write, by their paths in the project. */
 type Files = Map<string, string | Buffer>;
@@ -30,15 +31,6 @@ export interface ExportedTests {
   readonly dir: string;
   readonly files: readonly ProjectFile[];
 }
-
-/** What follows the version in a new project's settings. */
-export const usualSettings = `# Files and folders that are not loaded, such as archive/.
-ignore: []
-# The IDs that --prune may delete once they have no file, such as "cpu_*".
-prune: []
-# With required, plan and apply block a change that they could not try on the recent data in InfluxDB.
-trial: optional
-`;
 
 const yaml = (value: object): string => stringify(value, { lineWidth: 0 });
 
@@ -213,8 +205,9 @@ export async function exportProject(
   try {
     const testSecrets = tests === null ? [] : await addTests(files, tests);
 
-    // Settings that are there already may be the user's, and the marks work in every version.
-    if (!fs.existsSync(join(dir, settingsFile))) files.set(settingsFile, `version: 2\n${usualSettings}`);
+    // Settings that are there already may be the user's. A new ID would take the cluster's windows from their project.
+    const hasWindows = topNames(files).includes('silences');
+    if (!fs.existsSync(join(dir, settingsFile))) files.set(settingsFile, newSettings({ hasId: !hasWindows }));
 
     await writeFiles(dir, files);
     return ok({ dir, files: [...files.keys()].sort(), secrets: [...removed, ...testSecrets], notes });

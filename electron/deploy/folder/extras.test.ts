@@ -40,7 +40,7 @@ it("spares every handler while a handler's file can't be read", () => {
 
 it('shows no option of a handler that is deleted', () => {
   const [extra] = findExtras([], { prune: ['t/*'], ignored: [] }, [member('a', [handler('h')])], []);
-  const [{ steps }] = projectChanges([], [member('a', [handler('h')])], { version: 2, removals: [extra] });
+  const [{ steps }] = projectChanges([], [member('a', [handler('h')])], { isVersion1: false, removals: [extra] });
   expect([extra.spared, reviewText(steps[0].had)]).toEqual([null, 'kind: post\n{\n  "url": "removed"\n}']);
 });
 

@@ -7,20 +7,13 @@ const skipped = (cause, more = {}) => ({ of: 'data', result: 'unknown', text: ca
 const missing = skipped('it failed (database not found: telegraf)');
 
 test.each([
-  ['InfluxDB lacks it', 'new', [read, missing], 5, /^true .*will read telegraf.autogen. InfluxDB has no such/],
-  ['the project is older', 'new', [read, missing], 4, /^undefined .*InfluxDB has no such/],
-  ["InfluxDB can't be asked", 'new', [unused, skipped('no address')], 5, /^true .*Nothing shows/],
-  ['the cluster reads it', 'new', [read, skipped('no address')], 5, /^undefined good/],
-  [
-    'InfluxDB only lacks its points',
-    'new',
-    [unused, skipped('no points', { lacksData: true })],
-    5,
-    /^undefined unknown/,
-  ],
-  ['the task is deployed', 'changed', [unused, missing], 5, /^undefined unknown/],
-])('judges a guessed database if %s', (_name, state, checks, version, expected) => {
-  const source = { entries: [{ authored, guessesDatabase: true }], project: { version } };
+  ['InfluxDB lacks it', 'new', [read, missing], /^true .*will read telegraf.autogen. InfluxDB has no such/],
+  ["InfluxDB can't be asked", 'new', [unused, skipped('no address')], /^true .*Nothing shows/],
+  ['the cluster reads it', 'new', [read, skipped('no address')], /^undefined good/],
+  ['InfluxDB only lacks its points', 'new', [unused, skipped('no points', { lacksData: true })], /^undefined unknown/],
+  ['the task is deployed', 'changed', [unused, missing], /^undefined unknown/],
+])('judges a guessed database if %s', (_name, state, checks, expected) => {
+  const source = { entries: [{ authored, guessesDatabase: true }] };
   const [change] = withGuessedDatabases([{ id: 'cpu', state, authored, checks }], source);
   const { isWarning, text } = change.checks.find(({ of }) => of === 'database');
   expect(`${isWarning} ${text}`).toMatch(expected);

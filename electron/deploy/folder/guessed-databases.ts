@@ -1,7 +1,6 @@
 /** A new task whose files name no database gets one by default, and a deployed task keeps its own. This module says what follows. */
-import type { Project, ProjectFinding } from '../../../member/api/project.ts';
+import type { ProjectFinding } from '../../../member/api/project.ts';
 import { isErrorOf } from '../../../member/base/error-words.ts';
-import { everyWayVersion } from '../../../member/base/format-version.ts';
 import type { Change, Member } from '../change.ts';
 import { isTask } from '../definition.ts';
 import type { ProjectEntry } from './project-changes.ts';
@@ -9,10 +8,9 @@ import type { ProjectEntry } from './project-changes.ts';
 /** Says if a new task's database is missing. Call this after the checks of databases and the trial, whose findings it reads. */
 export function withGuessedDatabases(
   changes: readonly Change[],
-  { entries, project: { version } }: { readonly entries: readonly ProjectEntry[]; readonly project: Project },
+  { entries }: { readonly entries: readonly ProjectEntry[] },
 ): readonly Change[] {
   const guessing = new Set(entries.filter(({ guessesDatabase }) => guessesDatabase).map(({ authored }) => authored.id));
-  const isLatest = version >= everyWayVersion;
 
   return changes.map((change) => {
     const { id, state, authored, checks } = change;
@@ -22,11 +20,10 @@ export function withGuessedDatabases(
     if (doubt === null) return change;
 
     const place = authored.dbrps.map(({ db, rp }) => `${db}.${rp}`).join();
-    const alternative = isLatest ? ", or set dbrp in the environment's file" : '';
-    const remedy = `Add a dbrp statement to the script${alternative}.`;
+    const remedy = "Add a dbrp statement to the script, or set dbrp in the environment's file.";
     const text = `No file of this task names its database, so it will read ${place}. ${doubt}. ${remedy}`;
 
-    const guess = { of: 'database', result: 'note', text, ...(isLatest && { isWarning: true }) } as const;
+    const guess = { of: 'database', result: 'note', text, isWarning: true } as const;
     return { ...change, checks: [...checks.filter(({ of }) => of !== 'database'), guess] };
   });
 }

@@ -28,21 +28,18 @@ export const withMark: Replace = ({ by }) => (by === 'login' ? `${secretMark}@` 
 /** Exports up to release 0.3.0 wrote this word instead, and dropped a URL's login without a trace. */
 const oldMark = new RegExp(String.raw`(?<![\w-])${placeholder}(?![\w-])`, 'g');
 
-/**
- * Fills the marks in a file's definition with the secrets from the member's version. With `keepsLogins`, a URL without a
- * login, and without any mark, stands for the member's URL with its login.
- */
-export function withKeptSecrets(file: Definition, had: Definition, keepsLogins: boolean): Definition {
-  if (isHandler(file) && isHandler(had)) return restoreHandler(file, had, keepsLogins);
+/** Fills the marks in a file's definition with the secrets from the member's version. */
+export function withKeptSecrets(file: Definition, had: Definition): Definition {
+  if (isHandler(file) && isHandler(had)) return restoreHandler(file, had);
   if (isHandler(file) || isHandler(had)) return file;
 
-  const script = restoreScript(file.script, had.script, keepsLogins);
+  const script = restoreScript(file.script, had.script);
   if (!isTask(file) || !isTask(had)) return { ...file, script };
 
   const clean = variableCleaner(had.script);
   const vars = mapEntries(file.vars, (variable, name) => {
     const deployed = had.vars[name]?.['value'];
-    const value = restoreValue(variable['value'], deployed, (replace) => clean(name, deployed, replace), keepsLogins);
+    const value = restoreValue(variable['value'], deployed, (replace) => clean(name, deployed, replace));
     return { ...variable, value };
   });
   return { ...file, script, vars };
@@ -53,39 +50,34 @@ function mapEntries<A, B>(object: Readonly<Record<string, A>>, map: (value: A, k
 }
 
 /** The forms in which an export may have written something: with today's marks, and perhaps with the old ones. */
-function exportedForms<T>(write: (replace: Replace) => T, keepsLogins: boolean): readonly T[] {
+function exportedForms<T>(write: (replace: Replace) => T): readonly T[] {
   const current = write(withMark);
   const old = write(withPlaceholder);
 
   const hasOldMark = textsIn(old).some((text) => text.search(oldMark) >= 0);
-  return keepsLogins || hasOldMark ? [current, old] : [current];
+  return hasOldMark ? [current, old] : [current];
 }
 
-function restoreHandler(file: HandlerDefinition, had: HandlerDefinition, keepsLogins: boolean): HandlerDefinition {
+function restoreHandler(file: HandlerDefinition, had: HandlerDefinition): HandlerDefinition {
   if (file.options === null || file.kind !== had.kind) return file;
 
   const options = mapEntries(file.options, (value, name) => {
     const isFromVariable = file.secretOptions?.includes(name) === true && !isObject(value);
     const deployed = had.options?.[name];
     const write = (replace: Replace): unknown => valueWithoutSecrets(name, deployed, replace);
-    return isFromVariable ? value : restoreValue(value, deployed, write, keepsLogins);
+    return isFromVariable ? value : restoreValue(value, deployed, write);
   });
   return { ...file, options };
 }
 
 /** `write` gives what an export writes for the deployed value. */
-function restoreValue(
-  value: unknown,
-  deployed: unknown,
-  write: (replace: Replace) => unknown,
-  keepsLogins: boolean,
-): unknown {
+function restoreValue(value: unknown, deployed: unknown, write: (replace: Replace) => unknown): unknown {
   if (isObject(value) && isObject(deployed)) {
     const writePart = (key: string) => (replace: Replace) => Object(write(replace))[key];
-    return mapEntries(value, (inner, key) => restoreValue(inner, deployed[key], writePart(key), keepsLogins));
+    return mapEntries(value, (inner, key) => restoreValue(inner, deployed[key], writePart(key)));
   }
 
-  const forms = exportedForms(write, keepsLogins);
+  const forms = exportedForms(write);
   const isKept = forms.some((form) => isDeepStrictEqual(form, value)) || isOlderExport(value, deployed, forms[0]);
   return isKept ? deployed : value;
 }
@@ -110,8 +102,8 @@ function isOlderExport(value: unknown, real: unknown, exported: unknown): boolea
   return fitsPieces(real, value.split(secretMark), 1) && fitsPieces(value, widest.split(secretMark), 1);
 }
 
-function restoreScript(script: string, deployed: string, keepsLogins: boolean): string {
-  const originals = exportedLines(deployed, keepsLogins);
+function restoreScript(script: string, deployed: string): string {
+  const originals = exportedLines(deployed);
   const byForm = grouped(
     originals.flatMap(({ real, forms }) => forms.map((form) => ({ real, form }))),
     ({ form }) => form,
@@ -147,7 +139,7 @@ interface ExportedLine {
   readonly forms: readonly string[];
 }
 
-function exportedLines(script: string, keepsLogins: boolean): readonly ExportedLine[] {
+function exportedLines(script: string): readonly ExportedLine[] {
   // A secret may span lines, so each is first replaced by its number, between two private-use characters.
   const secrets: FoundSecret[] = [];
   const numbered = scriptWithoutSecrets(script, (secret) => {
@@ -163,7 +155,7 @@ function exportedLines(script: string, keepsLogins: boolean): readonly ExportedL
 
   return numbered.split(/\r?\n/).map((line) => ({
     real: fillIn(line, ({ text }) => text),
-    forms: [...new Set(exportedForms((replace) => fillIn(line, replace), keepsLogins))],
+    forms: [...new Set(exportedForms((replace) => fillIn(line, replace)))],
   }));
 }
 

@@ -25,9 +25,9 @@ const cluster = (...lists) =>
 const stepsOf = (changes) => changes.flatMap(({ steps }) => steps.map(({ member, wanted }) => [member, wanted]));
 const textsOf = (changes) => changes.flatMap(({ checks }) => checks.map(({ result, text }) => `${result}: ${text}`));
 
-const [old, plan, current] = [{ version: 1, isOldRollout: true }, { version: 1 }, { version: 2 }];
+const [plan, current] = [{ isVersion1: true }, { isVersion1: false }];
 
-describe.each([old, plan, current])('a project with the policy %j', (mode) => {
+describe.each([plan, current])('a project with the policy %j', (mode) => {
   const deployed = task({
     script: script('s3cr3t', 1),
     vars: { wait: { type: 'duration', value: 60e9, description: '' } },
@@ -101,10 +101,9 @@ describe.each([old, plan, current])('a project with the policy %j', (mode) => {
   });
 });
 
-it('enables a disabled task in a plan, but not in a rollout', () => {
+it('enables a disabled task', () => {
   const members = cluster([task({ status: 'disabled' })]);
   expect(stepsOf(projectChanges([{ authored: task() }], members, plan))).toEqual([['m1', task()]]);
-  expect(projectChanges([{ authored: task() }], members, old)).toEqual([]);
 });
 
 it('plans to repair a task that no longer matches its template', () => {
@@ -132,13 +131,6 @@ it('masks both sides of an option from the environment, and an option that the f
   expect(textsOf([change])).toEqual(['note: The secret option url changes.', 'note: The secret option token changes.']);
 });
 
-it('warns that a rollout does not fill in a variable, and hides the secret that it would replace', () => {
-  const entry = { authored: handler({ url: '${URL}' }), variableOptions: ['url'] };
-  const [change] = projectChanges([entry], cluster([handler({ url: 'http://pager/old-one' })]), old);
-  expect(change.checks).toMatchObject([{ isWarning: true, text: expect.stringContaining('sends as it is') }]);
-  expect(JSON.stringify(shownChange(change))).not.toContain('old-one');
-});
-
 it('refuses a project with broken files, and names each', () => {
   const broken = (path) => ({ path, kind: 'task', error: 'line 1: wrong' });
   expect(projectEntries([broken('a.tick'), broken('b.tick')]).error).toBe(
@@ -158,16 +150,18 @@ describe('secrets in files', () => {
       ]);
   });
 
-  it('blocks a path that may be an old mark in version 1, and warns of it in version 2', () => {
+  it('blocks a path that may be an old mark in version 1, and otherwise warns of it', () => {
     const checksFor = (policy) => projectChanges([{ authored: link('removed') }], cluster([]), policy)[0].checks;
     expect([checksFor(plan), checksFor(current)]).toMatchObject([[{ result: 'error' }], [{ isWarning: true }]]);
   });
 
-  it('removes a login that the file lacks in version 2, and keeps it in version 1', () => {
+  it('removes a login that the file lacks, but blocks that in version 1', () => {
     const changes = projectChanges([url('http://pager/x')], withLogin, current);
     expect(stepsOf(changes)).toEqual([['m1', handler({ url: 'http://pager/x' })]]);
     expect(textsOf(changes)).toContain('note: Its URL for pager loses its login.');
-    expect(projectChanges([url('http://pager/x')], withLogin, plan)).toEqual([]);
+    expect(textsOf(projectChanges([url('http://pager/x')], withLogin, plan))[0]).toMatch(
+      /^error: .* without the login .* then set version: 7/,
+    );
   });
 
   it("keeps a marked login, but doesn't send it to another host", () => {

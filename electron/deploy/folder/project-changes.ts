@@ -2,9 +2,11 @@
  * The policy for a project folder: the files win. Members keep only what the files can't say. This module has no side
  * effects.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type { Project, ProjectFile } from '../../../member/api/project.ts';
 import { scriptWithDatabases, declaresDatabases } from '../../../member/base/dbrp-statement.ts';
 import { parseGoDuration } from '../../../member/base/duration.ts';
+import { formatVersions } from '../../../member/base/format-version.ts';
 import { belongsAt, matchesAny } from '../../../member/base/placement.ts';
 import { settingsFile } from '../../../member/base/project-files.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
@@ -23,7 +25,13 @@ import { withPlainEndings } from './project-folder.ts';
 /** One definition of a project, with what its files say about it. */
 export interface ProjectEntry extends Pick<
   ProjectFile,
-  'members' | 'guessesDatabase' | 'environmentVars' | 'variableOptions' | 'variableNames' | 'isUnfilled'
+  | 'members'
+  | 'guessesDatabase'
+  | 'environmentVars'
+  | 'variableOptions'
+  | 'variableNames'
+  | 'isUnfilled'
+  | 'mergedOptions'
 > {
   readonly authored: Definition;
   /** The files that define it. */
@@ -34,9 +42,7 @@ export interface ComparedMember extends Member {
   readonly api: { readonly shown: string };
 }
 
-export interface ProjectPolicy extends Pick<Project, 'version'> {
-  /** How `kapacitor-lab rollout` treats a project of version 1: it enables no task, and sends `${NAME}` as it is. */
-  readonly isOldRollout?: boolean;
+export interface ProjectPolicy extends Pick<Project, 'isVersion1'> {
   /** True if neither side has its secrets, because the login may only plan. */
   readonly isBlind?: boolean;
   /** The addresses of the members that can't be reached. */
@@ -81,7 +87,7 @@ export function projectChanges(
   members: readonly ComparedMember[],
   policy: ProjectPolicy,
 ): readonly Change[] {
-  const { removals = [], isOldRollout = false } = policy;
+  const { removals = [], isVersion1 } = policy;
   const logins = hostsWithLogin(members.flatMap(({ before }) => flattenDefinitions(before)));
   const everybody = [...members, ...(policy.away ?? []).map((shown) => ({ api: { shown } }))];
   const wishes: readonly Wish[] = [
@@ -91,33 +97,55 @@ export function projectChanges(
   ];
 
   return compare(wishes, members, {
-    repairs: !isOldRollout,
+    repairs: true,
 
     resolve({ entry, authored }, version, versions) {
       if (entry !== undefined) return resolveEntry(entry, version, versions, { ...policy, logins });
       return ok(authored === null ? null : switchedOff(version.had));
     },
 
-    explain(change, { entry }) {
-      const steps = change.steps.map((step) => markSecretOptions(step, entry?.variableOptions ?? [], isOldRollout));
-      if (entry === undefined) return { ...change, steps };
+    explain(change, { entry, authored }) {
+      const steps = change.steps.map((step) => markSecretOptions(step, entry?.variableOptions ?? []));
+      if (entry === undefined)
+        return withChecks(
+          { ...change, steps },
+          isVersion1 && authored !== null && steps.length > 0 ? [switchesOff] : [],
+        );
 
       const hasMember = everybody.some((member) => belongsOn(entry, member));
       if (!hasMember)
         return withChecks(change, [errorCheck(`No member fits its members: ${entry.members?.join(', ')}.`)]);
 
       const notes = steps.flatMap((step) => secretNotes(step, entry.variableOptions ?? [], policy));
-      return withChecks({ ...change, steps }, notes);
+      return withChecks({ ...change, steps }, [...notes, ...(isVersion1 ? mergeErrors(steps, entry) : [])]);
     },
   });
 }
+
+/** Ends each error that only a project of version 1 gets. Its files may have been written for another meaning. */
+const confirmVersion = `Check this, then set version: ${formatVersions.projectSettings} in ${settingsFile}.`;
 
 const lacksSecret: Conflict = (where) =>
   `On ${where}, it would lack a secret. The file has ${secretMark} or "removed" in its place, ` +
   `and the member has no secret in exactly that line or option. Write the secret or \${NAME} there, or make the change in the cluster.`;
 const lacksLogin: Conflict = (where) =>
   `On ${where}, it would lack a secret, because the file has a URL without the login that the cluster uses for this host. ` +
-  `If that is meant, set version: 2 in ${settingsFile}.`;
+  confirmVersion;
+const switchesOff = errorCheck(`It would be switched off, because its only file is in disabled/. ${confirmVersion}`);
+
+/** Version 1 has replaced a handler's map with the environment's, so the handler's own may hold production's key. */
+function mergeErrors(steps: readonly Step[], { mergedOptions = [] }: ProjectEntry): RolloutCheck[] {
+  const changesIn = (name: string): boolean =>
+    steps.some(({ had, wanted }) => !isDeepStrictEqual(handlerOptions(had)[name], handlerOptions(wanted)[name]));
+
+  return mergedOptions
+    .filter(changesIn)
+    .map((name) =>
+      errorCheck(
+        `Its option ${name} would get keys from the handler's file too, beside the environment's. ${confirmVersion}`,
+      ),
+    );
+}
 
 const lacksValue: Conflict = (where) =>
   `On ${where}, it needs the value of a \${NAME} that is not known here. Use kapacitor-lab apply, with that variable set.`;
@@ -127,13 +155,13 @@ function resolveEntry(
   entry: ProjectEntry,
   { member, had }: MemberVersion<ComparedMember>,
   versions: readonly MemberVersion[],
-  { version, isOldRollout = false, isBlind = false, logins }: ProjectPolicy & { readonly logins: readonly string[] },
+  { isVersion1, isBlind = false, logins }: ProjectPolicy & { readonly logins: readonly string[] },
 ): Result<Definition | null, Conflict> {
   const isDisabled = isTask(entry.authored) && entry.authored.status === 'disabled';
   if (!belongsOn(entry, member)) return ok(isDisabled ? switchedOff(had) : had);
 
   const deployed = had ?? versions.find((other) => other.had !== null)?.had ?? null;
-  const normalized = likeDeployed(entry, deployed, isOldRollout && !isDisabled);
+  const normalized = likeDeployed(entry, deployed);
 
   const options =
     entry.isUnfilled === true ? withUnsetKept(handlerOptions(normalized), handlerOptions(had), isBlind) : null;
@@ -143,13 +171,13 @@ function resolveEntry(
   if (isBlind) return ok(withPlacement(filled, entry, member.before));
 
   const marked = isHandler(filled) ? { ...filled, secretOptions: entry.variableOptions ?? [] } : filled;
-  const wanted = had === null ? filled : withKeptSecrets(marked, had, version === 1);
+  const wanted = had === null ? filled : withKeptSecrets(marked, had);
 
   const oldMarks = marksIn(had);
   const newMarks = marksIn(wanted);
   if (newMarks.certain > oldMarks.certain) return err(lacksSecret);
-  if (version === 1 && newMarks.doubtful > oldMarks.doubtful) return err(lacksSecret);
-  if (version === 1 && hostLackingLogin(had, wanted, logins) !== undefined) return err(lacksLogin);
+  if (isVersion1 && newMarks.doubtful > oldMarks.doubtful) return err(lacksSecret);
+  if (isVersion1 && hostLackingLogin(had, wanted, logins) !== undefined) return err(lacksLogin);
 
   return ok(withPlacement(wanted, entry, member.before));
 }
@@ -167,7 +195,7 @@ function withPlacement(definition: Definition, { members }: ProjectEntry, { igno
 }
 
 /** Takes from the deployed version what files can't say or say differently, so that none of it counts as a change. */
-function likeDeployed(entry: ProjectEntry, deployed: Definition | null, keepsStatus: boolean): Definition {
+function likeDeployed(entry: ProjectEntry, deployed: Definition | null): Definition {
   const { authored } = entry;
   if (deployed === null) return authored;
 
@@ -176,15 +204,14 @@ function likeDeployed(entry: ProjectEntry, deployed: Definition | null, keepsSta
     return isHandler(deployed) && haveNoOptions ? { ...authored, options: deployed.options } : authored;
   }
 
-  const normalized =
-    isTask(authored) && isTask(deployed) ? likeDeployedTask(entry, authored, deployed, keepsStatus) : authored;
+  const normalized = isTask(authored) && isTask(deployed) ? likeDeployedTask(entry, authored, deployed) : authored;
 
   // On Windows, git changes the line endings.
   const isSameScript = withPlainEndings(normalized.script) === withPlainEndings(deployed.script);
   return isSameScript ? { ...normalized, script: deployed.script } : normalized;
 }
 
-function likeDeployedTask(entry: ProjectEntry, task: TaskDefinition, deployed: TaskDefinition, keepsStatus: boolean) {
+function likeDeployedTask(entry: ProjectEntry, task: TaskDefinition, deployed: TaskDefinition) {
   // An export puts the databases in front of a script that names none.
   const exportPrefix = scriptWithDatabases({ script: '', dbrps: deployed.dbrps });
   const wasExported =
@@ -199,7 +226,6 @@ function likeDeployedTask(entry: ProjectEntry, task: TaskDefinition, deployed: T
     ...task,
     script: wasExported ? task.script.slice(exportPrefix.length) : task.script,
     dbrps: entry.guessesDatabase === true ? deployed.dbrps : task.dbrps,
-    status: keepsStatus ? deployed.status : task.status,
     vars: Object.fromEntries(vars),
   };
 }

@@ -45,10 +45,33 @@ it('switches off a task whose only file is in disabled/, and creates none from t
   expect(wanted(plan(2, files, [task('a', 'disabled'), task('b')]))).toEqual([]);
 });
 
-it('leaves such a task running in version 1, and says that this is left to do', () => {
+const errors = ({ changes }) =>
+  changes.flatMap(({ id, checks }) =>
+    checks.filter(({ result }) => result === 'error').map(({ text }) => `${id}: ${text}`),
+  );
+
+it('blocks that in version 1, unless the task is off already', () => {
   const files = { 'disabled/a.tick': script, 'disabled/b.tick': script };
-  const planned = plan(1, files, [task('a'), task('b', 'disabled')]);
-  expect([wanted(planned), planned.left]).toEqual([[], [expect.stringContaining('The task a still runs')]]);
+  expect(errors(plan(1, files, [task('a'), task('b', 'disabled')]))).toEqual([
+    'a: It would be switched off, because its only file is in disabled/. Check this, then set version: 7 in kapacitor-lab.yaml.',
+  ]);
+  expect(errors(plan(1, {}, [task('a')], { prunes: true }))).toEqual([]);
+});
+
+it.each([
+  [1, { Stage: 'yes' }, [expect.stringMatching(/^p: Its option headers would get keys .* set version: 7/)]],
+  [1, { Team: 'db', Stage: 'yes' }, []],
+  [2, { Stage: 'yes' }, []],
+])('in version %i, merging the headers into %j is blocked with %j', (version, headers, expected) => {
+  const files = {
+    'handlers/p.yaml': 'topic: t\nid: p\nkind: post\noptions: { url: "http://new", headers: { Team: db } }',
+    'environments/staging.yaml': 'handlers: { t/p: { options: { headers: { Stage: "yes" } } } }',
+  };
+  const deployed = { ...handler('p'), options: { url: 'http://old', headers } };
+  const planned = plan(version, files, [deployed], { environment: 'staging' });
+
+  expect(wanted(planned)[0].options.headers).toEqual({ Team: 'db', Stage: 'yes' });
+  expect(errors(planned)).toEqual(expected);
 });
 
 it.each([1, 2])('follows status: disabled in version %i', (version) => {
@@ -80,7 +103,11 @@ it('doubts the changes only if the environment that they use has a warning', () 
 });
 
 it.each([
-  [{ 'handlers/p.yaml': handlerFile('p') }, handler('p', 'http://joe:pw@pager'), 'keeps a login for pager'],
+  [
+    { 'handlers/p.yaml': handlerFile('p').replace('pager', 'pager?key=removed') },
+    handler('p', 'http://joe:pw@pager?key=k'),
+    'keeps a login for pager',
+  ],
   [{ 'disabled/p.yaml': handlerFile('p') }, handler('p'), 'the handler t/p goes on sending'],
 ])('warns of what an empty plan leaves in the cluster', (files, deployed, text) => {
   const { changes, remarks } = plan(1, files, [deployed]);
@@ -115,10 +142,7 @@ it.each([
   expect(change.checks.filter(({ text }) => text.includes('stays, and goes on sending'))).toHaveLength(count);
 });
 
-it.each([
-  [6, 0],
-  [7, 1],
-])('in version %i, a template that loses its groupBy has %i warnings of its own', (version, count) => {
+it.each([1, 7])('in version %i, a template that loses its groupBy has a warning of its own', (version) => {
   const ungrouped = `dbrp "d"."r"\nvar crit float\nstream|from()|alert().id('{{ index .Tags "host" }}').crit(lambda: "v" > crit).stateChangesOnly().topic('t')\n`;
   const files = {
     'templates/high.tick': ungrouped,
@@ -127,5 +151,5 @@ it.each([
   };
   const { checks = [] } = plan(version, files, []).changes.find(({ kind }) => kind === 'template');
 
-  expect(checks.filter(({ isWarning }) => isWarning)).toHaveLength(count);
+  expect(checks.filter(({ isWarning }) => isWarning)).toHaveLength(1);
 });

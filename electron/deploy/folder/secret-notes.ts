@@ -3,7 +3,6 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Project } from '../../../member/api/project.ts';
 import { isPlainWord } from '../../../member/base/hide-secrets.ts';
 import { optionParts, optionPathText, splitOptionPath } from '../../../member/base/option-path.ts';
-import { settingsFile } from '../../../member/base/project-files.ts';
 import { isSecret } from '../../../member/base/secret.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { noteCheck, warningCheck, type Step } from '../change.ts';
@@ -22,7 +21,7 @@ export function handlerOptions(definition: Definition | null): NonNullable<Handl
 const neverSecret = /^(topics?|by|interval|timeout|channel)$/;
 
 /** Marks the options that a diff must hide. A member's value is shown only if the file has the same, or if it is harmless. */
-export function markSecretOptions(step: Step, variableOptions: readonly string[], isOldRollout: boolean): Step {
+export function markSecretOptions(step: Step, variableOptions: readonly string[]): Step {
   const newParts = optionParts(handlerOptions(step.wanted));
 
   const oldSecrets = new Set(variableOptions);
@@ -35,7 +34,7 @@ export function markSecretOptions(step: Step, variableOptions: readonly string[]
   return {
     ...step,
     had: setSecretOptions(step.had, [...oldSecrets]),
-    wanted: setSecretOptions(step.wanted, isOldRollout ? [] : variableOptions),
+    wanted: setSecretOptions(step.wanted, variableOptions),
   };
 }
 
@@ -56,23 +55,12 @@ function setSecretOptions(definition: Definition | null, secretOptions: readonly
 export function secretNotes(
   { had, wanted }: Step,
   variableOptions: readonly string[],
-  {
-    version,
-    isOldRollout = false,
-    isBlind = false,
-  }: Pick<Project, 'version'> & Partial<Record<'isOldRollout' | 'isBlind', boolean>>,
+  { isVersion1, isBlind = false }: Pick<Project, 'isVersion1'> & { readonly isBlind?: boolean },
 ): RolloutCheck[] {
-  if (isOldRollout && variableOptions.length > 0) {
-    const remedy = `With version: 2 in ${settingsFile}, it is filled in.`;
-    return variableOptions.map((path) =>
-      warningCheck(`The ${optionPathText(path)} has \${…}, which a rollout sends as it is. ${remedy}`),
-    );
-  }
-
   const checks = [...hiddenOptionChanges(had, wanted, variableOptions), ...scriptSecretChanges(had, wanted)].map(
     (text) => noteCheck(text),
   );
-  if (version === 1) return checks;
+  if (isVersion1) return checks;
 
   const host = had === null ? undefined : hostLackingLogin(had, wanted, hostsWithLogin([had]));
   if (host !== undefined) checks.push(noteCheck(`Its URL for ${host} loses its login.`));

@@ -24,7 +24,7 @@ function apiWith(globals) {
   return stubClient(({ path }) => ({ globals, problem: path.includes('kind=slack') ? 'Slack is off' : null }));
 }
 
-async function planned(before, after, version = 5, globals = []) {
+async function planned(before, after, globals = []) {
   const find = (list, one) => list.find(({ id, topic }) => id === one.id && topic === one.topic) ?? null;
   const changes = [...after, ...before.filter((one) => find(after, one) === null)]
     .map((one) => ({
@@ -37,7 +37,7 @@ async function planned(before, after, version = 5, globals = []) {
     [{ name: 'a', before: groupDefinitions(before), api: apiWith(globals) }],
     new Outlines(),
   );
-  const said = [...(await routes.checks(changes, version)).value].flatMap(([{ id }, checks]) =>
+  const said = [...(await routes.checks(changes)).value].flatMap(([{ id }, checks]) =>
     checks.map(({ isWarning, text }) => `${id}: ${isWarning ? 'Warning' : 'Note'}: ${text}`),
   );
   const losses = (await routes.losses(changes)).value.get('a') ?? [];
@@ -120,27 +120,26 @@ test('names each rule that loses a receiver', async () => {
 });
 
 test('knows the receivers that the configuration adds to every script', async () => {
-  expect(await planned([rule(), pager], [rule()], 5, ['victorops'])).toEqual([
+  expect(await planned([rule(), pager], [rule()], ['victorops'])).toEqual([
     'pager: Note: disk_full will no longer reach pager of infra; victorops in the configuration remains.',
     'disk_full keeps 1 pager',
   ]);
 });
 
 test.each([
-  ['the only receiver of a new rule', [], inScript('.slack()'), 'Warning'],
-  ['a chat beside a pager', [], inScript('.slack().pagerDuty2()'), 'Note'],
-  ['the receiver of a rule that is only tuned', inScript('.slack()'), inScript('.slack().stateChangesOnly()'), 'Note'],
-])("warns if %s can't send, but in an older project only of a new loss", async (_name, before, after, older) => {
+  ['the only receiver of a new rule', [], inScript('.slack()')],
+  ['a chat beside a pager', [], inScript('.slack().pagerDuty2()')],
+  ['the receiver of a rule that is only tuned', inScript('.slack()'), inScript('.slack().stateChangesOnly()')],
+])("warns if %s can't send", async (_name, before, after) => {
   const text = "The handler slack in its script can't send on a, because Slack is off.";
   expect(await planned(before, after)).toEqual([`disk_full: Warning: ${text}`]);
-  expect(await planned(before, after, 4)).toEqual([`disk_full: ${older}: ${text}`]);
 });
 
 test('does not repeat that a topic has no handlers, if the check of the file has said so', async () => {
   const wanted = rule(".topic('nowhere')");
   const change = { ...nameOfDefinition(wanted), checks: [], steps: [{ member: 'a', had: null, wanted }] };
   const routes = new RouteChanges([{ name: 'a', before: groupDefinitions([]), api: apiWith([]) }], new Outlines());
-  const remarks = async (unhandledTopics) => (await routes.checks([{ ...change, unhandledTopics }], 5)).value.size;
+  const remarks = async (unhandledTopics) => (await routes.checks([{ ...change, unhandledTopics }])).value.size;
 
   expect([await remarks(['other']), await remarks(['nowhere'])]).toEqual([1, 0]);
 });

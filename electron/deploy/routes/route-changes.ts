@@ -1,7 +1,6 @@
 /** What changes do to the routes of all tasks, also of those that they don't touch. Only GET requests are sent. */
 import { ignoredRules } from '../../../member/base/check-ignore.ts';
 import { fewNames } from '../../../member/base/few-names.ts';
-import { everyWayVersion, evidenceVersion } from '../../../member/base/format-version.ts';
 import { grouped } from '../../../member/base/grouped.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { routesOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
@@ -72,20 +71,16 @@ export class RouteChanges {
     return ok(byMember);
   }
 
-  /**
-   * Reports lost receivers, topics without handlers, and handlers that can't send. Before version 5 of a project, only a
-   * rule that is left without its best receiver gets a warning.
-   */
-  async checks(changes: readonly Change[], version: number): Promise<Result<ChecksByChange, string>> {
+  /** Reports lost receivers, topics without handlers, and handlers that can't send. */
+  async checks(changes: readonly Change[]): Promise<Result<ChecksByChange, string>> {
     const comparisons = await this.#compare(changes);
     if (!comparisons.ok) return comparisons;
 
     const byName = new Map(changes.map((change) => [keyOfName(change), change]));
-    const isLatest = version >= everyWayVersion;
     const remarks = comparisons.value.flatMap((comparison) => [
       ...lossRemarks(comparison, byName),
-      ...deadEndRemarks(comparison, byName, isLatest),
-      ...unusableRemarks(comparison, byName, version),
+      ...deadEndRemarks(comparison, byName),
+      ...unusableRemarks(comparison, byName),
     ]);
 
     const checks = new Map<Change, readonly RolloutCheck[]>();
@@ -200,7 +195,7 @@ function lossRemarks({ task, difference, knowsGlobals }: TaskComparison, changes
   return [{ change, subject: task.id, say, isWarning }];
 }
 
-function deadEndRemarks(comparison: TaskComparison, changes: ChangesByName, isLatest: boolean): Remark[] {
+function deadEndRemarks(comparison: TaskComparison, changes: ChangesByName): Remark[] {
   const { task, difference, isCompared } = comparison;
   if (!isCompared) return [];
 
@@ -216,25 +211,19 @@ function deadEndRemarks(comparison: TaskComparison, changes: ChangesByName, isLa
 
     const say = (tasks: readonly string[]): string =>
       `The alerts of ${fewNames(tasks)} go to the topic ${topic}, which has no handlers.`;
-    remarks.push({ change, subject: task.id, say, isWarning: isLatest && !ignoresRule(task, 'unhandled-topic') });
+    remarks.push({ change, subject: task.id, say, isWarning: !ignoresRule(task, 'unhandled-topic') });
   }
 
   return remarks;
 }
 
-function unusableRemarks(comparison: TaskComparison, changes: ChangesByName, version: number): Remark[] {
-  const { member, task, difference, isCompared } = comparison;
+function unusableRemarks(comparison: TaskComparison, changes: ChangesByName): Remark[] {
+  const { member, task, difference } = comparison;
   const change = findTaskChange(task, changes);
   if (change === undefined) return [];
 
-  const unusable = difference.unusable.map(({ route, isNewBest }) => ({
-    route,
-    isSerious: version >= everyWayVersion || (isNewBest && isCompared),
-  }));
-  const incomplete = difference.incomplete.map((route) => ({ route, isSerious: version >= evidenceVersion }));
-
   const remarks: Remark[] = [];
-  for (const { route, isSerious } of [...unusable, ...incomplete]) {
+  for (const route of [...difference.unusable, ...difference.incomplete]) {
     // A handler that changes has its own warning.
     const lastHop = route.via.at(-1);
     if (lastHop === undefined || findHandlerChange(lastHop, changes) !== undefined) continue;
@@ -242,7 +231,7 @@ function unusableRemarks(comparison: TaskComparison, changes: ChangesByName, ver
     const reason = route.end.obstacle ?? route.end.unmetNeed;
     const say = (members: readonly string[]): string =>
       `The handler ${receiverName(route)} can't send on ${members.join(', ')}, because ${reason}.`;
-    remarks.push({ change, subject: member, say, isWarning: isSerious && !ignoresRule(task, 'cannot-send') });
+    remarks.push({ change, subject: member, say, isWarning: !ignoresRule(task, 'cannot-send') });
   }
 
   return remarks;

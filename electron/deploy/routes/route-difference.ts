@@ -32,8 +32,8 @@ export interface RouteDifference {
   readonly losesBest: boolean;
   /** The topics without handlers to which its alerts newly go. */
   readonly deadEnds: readonly string[];
-  /** Its receivers that can't send. `isNewBest` is true if the plan adds one, and no usable one is as good. */
-  readonly unusable: readonly { readonly route: SendingRoute; readonly isNewBest: boolean }[];
+  /** Its receivers that can't send. */
+  readonly unusable: readonly SendingRoute[];
   /** Its receivers that have nowhere to send. */
   readonly incomplete: readonly SendingRoute[];
   /** What the members are to take as intended. */
@@ -79,7 +79,7 @@ export function routeDifference(before: RoutedTask | null, after: RoutedTask): R
     remaining: remaining.filter((route) => receiverRank(route) > 0),
     losesBest,
     deadEnds: [...new Set(deadEnds.map(({ topic }) => topic))],
-    unusable: findUnusable(oldRoutes, after.routes, newReach),
+    unusable: sendingRoutes(after.routes).filter(({ end }) => end.obstacle !== null),
     incomplete: sendingRoutes(after.routes).filter(({ end }) => end.unmetNeed !== undefined),
     losses: lost.length === 0 ? [] : excused.map((reach) => ({ task, left: storedReach(reach) })),
   };
@@ -155,21 +155,6 @@ function newDeadEnds(before: readonly Route[], after: readonly Route[]): { node:
   return after.filter(carriesAlerts).flatMap(({ node, end }) => {
     const isNewDeadEnd = end.kind === 'no-handler' && !oldTopics.has(end.topic);
     return isNewDeadEnd ? [{ node, topic: end.topic }] : [];
-  });
-}
-
-function findUnusable(
-  before: readonly Route[],
-  after: readonly Route[],
-  reach: readonly NodeReach[],
-): RouteDifference['unusable'] {
-  const hasObstacle = ({ end }: SendingRoute): boolean => end.obstacle !== null;
-  const unusable = sendingRoutes(after).filter(hasObstacle);
-  const added = subtract(unusable, sendingRoutes(before).filter(hasObstacle));
-
-  return unusable.map((route) => {
-    const bestUsable = reach.find(({ node }) => node === route.node)?.role ?? 'pager';
-    return { route, isNewBest: added.includes(route) && receiverRank(route) > roleRank(bestUsable) };
   });
 }
 

@@ -63,7 +63,7 @@ export async function checkWindows(
     if (isEdited) findings.push(...scheduleFindings(silence, job.toMs));
 
     const ignored = ignoredRules({ text });
-    const blocks = isStrict && isEdited && source.project.version >= 3;
+    const blocks = isStrict && isEdited;
     const checks = findings
       .filter(({ rule }) => rule === undefined || !ignored.includes(rule))
       .map((finding) => windowCheck(finding, blocks));

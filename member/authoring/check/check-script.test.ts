@@ -162,16 +162,13 @@ describe('a check', () => {
   });
 
   it.each([
-    ["|alert().crit(lambda: TRUE).topic('t')", [], []],
-    ['|alert().critical(lambda: TRUE)', ['error'], ['note']],
-    ["|alert().message('{{ .ID ')", ['error'], ['note']],
-  ])('compiles %s behind a UDF', (rest, latest, older) => {
-    const severities = (version) =>
-      findProblems(`${cpu}@score().size(3)${rest}`, { ...options, version })
-        .filter(({ rule }) => rule !== 'udf')
-        .map(({ severity }) => severity);
-    expect([severities(5), severities(4)]).toEqual([latest, older]);
-    expect(rules(`${cpu}@score()${rest}`, { version: 5 })).toContain('udf');
+    ["|alert().crit(lambda: TRUE).topic('t')", []],
+    ['|alert().critical(lambda: TRUE)', ['error']],
+    ["|alert().message('{{ .ID ')", ['error']],
+  ])('compiles %s behind a UDF', (rest, severities) => {
+    const findings = findProblems(`${cpu}@score().size(3)${rest}`, options);
+    expect(findings.map(({ severity }) => severity)).toEqual(severities);
+    expect(rules(`${cpu}@score()${rest}`, { isFile: true })).toContain('udf');
   });
 
   it('offers a barrier that lets a count recover', () => {

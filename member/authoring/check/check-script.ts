@@ -5,7 +5,6 @@
 import type { Result } from '../../base/result.ts';
 import { conflictIn } from '../../base/text-checks.ts';
 import { parseScript } from '../../tick/syntax/parser.ts';
-import { definePipeline } from '../../pipeline/define.ts';
 import type { PipelineDefinition } from '../../pipeline/definition.ts';
 import type { DefineError } from '../../pipeline/task-types.ts';
 import { noNames } from '../../pipeline/editing/data-names.ts';
@@ -17,15 +16,7 @@ import { QueryNode } from '../../pipeline/nodes/query/query.ts';
 import { alertTraps } from '../../pipeline/check/alert-traps.ts';
 import { changeTraps } from '../../pipeline/check/change-traps.ts';
 import { databaseTraps } from '../../pipeline/check/database-traps.ts';
-import {
-  later,
-  laterError,
-  refused,
-  type Checked,
-  type CheckOptions,
-  type Finding,
-  type Span,
-} from '../../pipeline/check/finding.ts';
+import { refused, type Checked, type CheckOptions, type Finding, type Span } from '../../pipeline/check/finding.ts';
 import { goneTraps } from '../../pipeline/check/gone-traps.ts';
 import { quotedStars } from '../../pipeline/check/group-traps.ts';
 import { lambdaTraps, quotedFields } from '../../pipeline/check/lambda-traps.ts';
@@ -35,7 +26,6 @@ import { queryTraps } from '../../pipeline/check/query-traps.ts';
 import { offsetOf, ScriptText } from '../../pipeline/check/script-text.ts';
 import { inputShapes } from '../../pipeline/check/shapes.ts';
 import { timingTraps } from '../../pipeline/check/timing-traps.ts';
-import { passingNodesVersion } from '../../base/format-version.ts';
 
 /** The findings, in the order of the text. `known` is the script as it compiles with these options. */
 export function findProblems(script: string, options: CheckOptions = {}, known?: Compiled): readonly Finding[] {
@@ -53,16 +43,8 @@ export function findProblems(script: string, options: CheckOptions = {}, known?:
   const given = { vars: options.vars, isTemplate: options.isTemplate ?? false };
   const { defined, standIns } = known ?? defineWithStandIns(script, given);
   const compiled = compiledFindings(defined, found, text, options);
-  const plain = standIns.length === 0 ? defined : definePipeline(script, given);
-  // Before version 5 of a project, the check of a script ended at its first UDF.
-  const isBehindUdf = !plain.ok && script.charAt(errorAt(script, plain.error).from - 1) === '@';
-  const dated = (finding: Finding): Finding =>
-    !isBehindUdf || found.includes(finding)
-      ? finding
-      : later(finding.severity === 'error' ? laterError(finding, options) : finding);
-  // In the app's editor, which has no version, a member compiles the whole script when it is saved.
-  const unchecked = options.version === undefined ? [] : standIns.flatMap((name) => uncheckedFunction(name, text));
-  const all = [...compiled.map(dated), ...unchecked];
+  const unchecked = options.isFile === true ? standIns.flatMap((name) => uncheckedFunction(name, text)) : [];
+  const all = [...compiled, ...unchecked];
   const distinct = new Map(all.map((finding) => [`${finding.from} ${finding.message}`, finding]));
   return [...distinct.values()]
     .filter((finding) => finding.severity === 'error' || !ignoredRules(script).includes(finding.rule))
@@ -107,19 +89,6 @@ function trapsIn(definition: PipelineDefinition, text: ScriptText, options: Chec
   };
   const names = options.names ?? noNames;
   const checked: Checked = { definition, text, options, spanOf, inputOf: inputShapes(definition.nodes, names) };
-  const findings = findTraps(checked);
-
-  const isPost = ({ kind }: PipelineNode): boolean => kind === 'http_post';
-  if (!definition.nodes.some(isPost)) return findings;
-
-  // Older projects have passed a check that knew no fields below `httpPost`, and must still pass.
-  const older = findTraps({ ...checked, inputOf: inputShapes(definition.nodes, names, isPost) });
-  const isOld = ({ rule, from }: Finding): boolean => older.some((one) => one.rule === rule && one.from === from);
-  return findings.map((finding) => (isOld(finding) ? finding : { ...finding, since: passingNodesVersion }));
-}
-
-function findTraps(checked: Checked): readonly Finding[] {
-  const { options } = checked;
   return [
     ...lambdaTraps(checked),
     ...alertTraps(checked),

@@ -2,7 +2,7 @@
 import { err, ok, type Result } from '../result.ts';
 import { parseRfc3339 } from '../rfc3339.ts';
 import { readSteps, secondsOf } from './read-steps.ts';
-import type { SeriesProblem, SeriesWarning } from './series-problem.ts';
+import type { SeriesProblem } from './series-problem.ts';
 import { valueAt, type Described, type Series, type SeriesField } from './series.ts';
 
 const mostSeries = 1_000;
@@ -55,7 +55,7 @@ export function readSeries(text: string): Result<Described, SeriesProblem> {
 }
 
 /** Empty if the text has an error. */
-export function seriesWarnings(text: string): readonly SeriesWarning[] {
+export function seriesWarnings(text: string): readonly SeriesProblem[] {
   const read = readSeries(text);
   return read.ok ? read.value.warnings : [];
 }
@@ -73,7 +73,7 @@ class SeriesReader {
   private unused: Place | null = null;
   private every = usualEvery;
   private start: number | undefined;
-  private readonly warnings: SeriesWarning[] = [];
+  private readonly warnings: SeriesProblem[] = [];
   private steps = 0;
 
   read(whole: string, line: number): SeriesProblem | null {
@@ -206,8 +206,8 @@ const foreignSyntax = [
 ] as const;
 
 /** All lines play at once. Two for the same field are fine only if one has a gap while the other has values. */
-function writtenTwice(all: readonly Series[]): readonly SeriesWarning[] {
-  const [earlier, found] = [new Map<string, Series>(), new Map<number, SeriesWarning>()];
+function writtenTwice(all: readonly Series[]): readonly SeriesProblem[] {
+  const [earlier, found] = [new Map<string, Series>(), new Map<number>()];
   for (const series of all) {
     const key = splitAt(series.key, ',').toSorted().join();
     for (const field of series.fields) {

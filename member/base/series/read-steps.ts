@@ -9,8 +9,6 @@ interface StepsProblem {
   readonly message: string;
 }
 
-type StepsWarning = StepsProblem & { readonly isSawtooth: boolean };
-
 type Read<T> = Result<T, StepsProblem>;
 
 interface Token {
@@ -40,7 +38,7 @@ export function secondsOf(text: string): number | undefined {
 export function readSteps(
   text: string,
   every: number,
-): Read<Omit<SeriesField, 'name'> & { readonly warnings: readonly StepsWarning[] }> {
+): Read<Omit<SeriesField, 'name'> & { readonly warnings: readonly StepsProblem[] }> {
   const all = Array.from(
     text.matchAll(/"(?:[^"\\]|\\.)*"?|#.*|(?<![\d.])\d[\d.]*(?:,\d+)+|[(),]|[^\s(),"#]+/g),
     (found) => ({
@@ -62,15 +60,15 @@ export function readSteps(
 }
 
 /** The point at a ramp's end belongs to the next step. So the ramp's value is reached only if that step has it. */
-function unfinishedRamps(written: readonly Written[], steps: readonly Step[]): readonly StepsWarning[] {
-  const found = new Map<number, StepsWarning>();
+function unfinishedRamps(written: readonly Written[], steps: readonly Step[]): readonly StepsProblem[] {
+  const found = new Map<number, StepsProblem>();
   for (const [index, one] of written.entries()) {
     const [own, next] = [steps[index], steps[(index + 1) % steps.length]];
     if (one.kind !== 'ramp' || own?.kind !== 'line' || own.perSecond === 0) continue;
     const following = next?.kind === 'line' ? [next.from] : next?.kind === 'between' ? [next.low, next.high] : [];
     if (following.some((value) => (value - one.to) * own.perSecond >= 0)) continue;
     const message = `this ramp stops one point short of ${one.to}. To write that value, add ", ${one.to}" after it`;
-    found.set(one.at, { at: one.at, message, isSawtooth: index === steps.length - 1 });
+    found.set(one.at, { at: one.at, message });
   }
   return [...found.values()];
 }

@@ -8,12 +8,6 @@ export interface SeriesProblem {
   readonly message: string;
 }
 
-/** A text that is valid, but likely gives other points than its author thinks. */
-export interface SeriesWarning extends SeriesProblem {
-  /** True for a ramp before `repeat`. A test that came with 0.5.0 has one, and means it. */
-  readonly isSawtooth?: boolean;
-}
-
 export function problemText({ line, column, message }: SeriesProblem): string {
   return `line ${line}, column ${column}: ${message}`;
 }

@@ -1,7 +1,7 @@
 /** Series over time, as the notation describes them (tests-and-backtests.md), and their points. All times are in seconds. */
 import { formatFloatPlain } from '../plain-float.ts';
 import { randomFloat, seededRandom } from '../random.ts';
-import type { SeriesWarning } from './series-problem.ts';
+import type { SeriesProblem } from './series-problem.ts';
 
 /** What a field does during one step. `literal` is a text or a boolean, written as in line protocol. */
 export type Course =
@@ -39,7 +39,7 @@ export interface Described {
   readonly start: number;
   /** How long the longest field takes. */
   readonly seconds: number;
-  readonly warnings: readonly SeriesWarning[];
+  readonly warnings: readonly SeriesProblem[];
 }
 
 /** The field's value, `elapsed` after the start. A text or a boolean comes as in line protocol. Null in a gap. */

@@ -8,7 +8,7 @@ import { compileTemplate, detailsFunctions, renderTemplate } from '../../templat
 import { anyMap, goStruct } from '../../template/value.ts';
 import { AlertNode } from '../nodes/alert/alert.ts';
 import { topicProblem } from '../nodes/alert/definition/topic-problem.ts';
-import { insertion, later, sharesHandlers, warning, type Checked, type Finding, type Fix } from './finding.ts';
+import { insertion, sharesHandlers, warning, type Checked, type Finding, type Fix } from './finding.ts';
 import { ungroupedIdTags } from './group-traps.ts';
 import { levelTraps } from './level-traps.ts';
 import type { Shape } from './shapes.ts';
@@ -88,8 +88,7 @@ function* handlerTraps(node: AlertNode, { text, spanOf, options }: Checked): Gen
     text.property(spanOf(node), 'topic')?.name ?? spanOf(node),
     `${effect}, because the topic ${node.topic} has no handlers. Add one, or use another topic.`,
   );
-  const unhandled = { ...finding, unhandledTopic: node.topic };
-  yield node.handlers.length === 0 ? unhandled : later(unhandled);
+  yield { ...finding, unhandledTopic: node.topic };
 }
 
 function* retiredServices(node: AlertNode, { spanOf }: Checked): Generator<Finding> {

@@ -1,5 +1,4 @@
 /** What a check finds in a script. Plain data, so that it can be sent to an editor. */
-import { everyWayVersion } from '../../base/format-version.ts';
 import type { Var } from '../../tick/evaluate/vars.ts';
 import type { PipelineDefinition } from '../definition.ts';
 import type { Dbrp } from '../task-types.ts';
@@ -26,8 +25,6 @@ export interface Finding extends Span {
   readonly rule: string;
   readonly message: string;
   readonly fix?: Fix;
-  /** For a new case of an old rule: the first version of a project in which it is more than a note. */
-  readonly since?: number | undefined;
   /** For `unread-database`: what the `from()` asks for. An empty name fits any. */
   readonly asksFor?: Dbrp | undefined;
   /** For `unhandled-topic`: the topic. */
@@ -53,8 +50,8 @@ export interface CheckOptions {
   readonly handledTopics?: readonly string[];
   /** The release of the original Kapacitor that will run the script. */
   readonly original?: Original;
-  /** The version of the project that the script's file is in. Without one, the latest rules apply. */
-  readonly version?: number;
+  /** True if no member will compile the script before it is deployed, as one does for the app's editor. */
+  readonly isFile?: boolean;
 }
 
 /** A script that compiles, as the checks see it. */
@@ -75,14 +72,6 @@ export function sharesHandlers(options: CheckOptions): boolean {
 
 export function warning(rule: string, { from, to }: Span, message: string, fix?: Fix): Finding {
   return { severity: 'warning', rule, from, to, message, ...(fix === undefined ? {} : { fix }) };
-}
-
-/** A new case of an old rule. One that came later still keeps its own version. */
-export const later = (finding: Finding): Finding => ({ ...finding, since: finding.since ?? everyWayVersion });
-
-/** An error that an older project has not had is only a note there. */
-export function laterError(finding: Finding, { version = everyWayVersion }: CheckOptions): Finding {
-  return version < everyWayVersion ? { ...finding, severity: 'note' } : finding;
 }
 
 export function refused(original: Original, span: Span, what: string): Finding {

@@ -7,7 +7,7 @@ import { FromNode } from '../nodes/from.ts';
 import { GroupByNode } from '../nodes/group-by.ts';
 import { QueryNode } from '../nodes/query/query.ts';
 import { SideloadNode } from '../nodes/sideload/sideload.ts';
-import { later, warning, type Checked, type Finding } from './finding.ts';
+import { warning, type Checked, type Finding } from './finding.ts';
 import { hasKnownGroups } from './shapes.ts';
 import { usedTags } from './text-traps.ts';
 
@@ -42,7 +42,7 @@ export function* ungroupedIdTags(node: AlertNode, { inputOf, options, text, span
     const cause = `the points are not grouped by it. Add it to groupBy().`;
     // An alert for a whole batch has only the tags of its group.
     if (node.wants === 'batch')
-      yield later(warning('missing-tag', span, `The id shows no value for the tag "${tag}", because ${cause}`));
+      yield warning('missing-tag', span, `The id shows no value for the tag "${tag}", because ${cause}`);
     // Without recoveries and changes of state, each point is judged by itself.
     else if (!pinned.includes(tag) && (!node.hasNoRecoveries || node.isStateChangesOnly)) {
       const effect = 'share one level, and an OK can go to the wrong ID';

@@ -7,7 +7,7 @@ import { onTestFinished } from 'vitest';
 export function projectFolder(files: Readonly<Record<string, string>>): string {
   const dir = mkdtempSync(join(tmpdir(), 'project-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
-  for (const [path, text] of Object.entries({ 'kapacitor-lab.yaml': 'version: 2\n', ...files })) {
+  for (const [path, text] of Object.entries({ 'kapacitor-lab.yaml': 'version: 7\n', ...files })) {
     mkdirSync(dirname(join(dir, path)), { recursive: true });
     writeFileSync(join(dir, path), text);
   }

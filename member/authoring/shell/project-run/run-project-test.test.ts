@@ -220,7 +220,9 @@ test("an environment's values count in both kinds of test, and a test can name i
     { time: at(0), level: 'WARNING', id: 'm:a' },
     { time: at(60), level: 'OK', id: 'm:a' },
   ];
-  expect(await problems({ script: '../tasks/m.tick', alerts }, files, 'prod')).toEqual([]);
+  expect(
+    await problems({ script: '../tasks/m.tick', alerts: [], environments: { prod: { alerts } } }, files, 'prod'),
+  ).toEqual([]);
 });
 
 test('a duration that comes from a variable needs no value', async () => {
@@ -272,7 +274,9 @@ describe('a rule that is tuned for one environment', () => {
   };
   const ofProject = { handlers: { 't/pager': both } };
 
-  test.for([ofScript, ofProject])('passes in both after an update of %j', async (expected) => {
+  const listsProd = { ...ofScript, environments: { prod: { alerts: ofScript.alerts } } };
+
+  test.for([listsProd, ofProject])('passes in both after an update of %j', async (expected) => {
     const dir = projectFolder({ ...usual, ...tuned, 'tests/t.test.yml': stringify({ data: 'd.lp', ...expected }) });
     const passes = async (name: string) => hasPassed((await finished(dir, name))[0].result);
     for (const limit of [20, 6]) {
@@ -283,8 +287,8 @@ describe('a rule that is tuned for one environment', () => {
     }
   });
 
-  test("changes only the project's tests from version 3 on", async () => {
-    const files = { ...tuned, 'kapacitor-lab.yaml': 'version: 3' };
+  test("changes only the project's tests, also in version 1", async () => {
+    const files = { ...tuned, 'kapacitor-lab.yaml': 'version: 1' };
     expect(await problems(ofScript, files, 'prod')).toEqual([]);
     expect(await problems(ofProject, files, 'prod')).not.toEqual([]);
   });

@@ -2,8 +2,7 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import type { IgnoredFile, ProjectFile } from '../../../api/project.ts';
-import { formatVersions } from '../../../base/format-version.ts';
-import { isLeftOver, settingsFile } from '../../../base/project-files.ts';
+import { isLeftOver } from '../../../base/project-files.ts';
 import { sampleLines } from '../../../base/series/series-points.ts';
 import { readTextFile } from '../../../base/text-file.ts';
 import type { WireValue } from '../../../base/wire-value.ts';
@@ -15,7 +14,6 @@ import { csvToLines } from '../../script-tests/csv-data.ts';
 import { missingNames } from '../../script-tests/missing-columns.ts';
 import { isProjectTest, readProjectTest } from '../../script-tests/project-test.ts';
 import { readScriptTest } from '../../script-tests/script-test.ts';
-import { findingsForVersion } from './later-rules.ts';
 import { projectOf, type PlaceInProject } from './project-root.ts';
 import { onIgnoreList, projectSources } from './project-sources.ts';
 import { readProject, type ReadOptions } from './read-project.ts';
@@ -68,10 +66,6 @@ export function filesBelow(given: string): {
   };
 }
 
-/** True for a file that the user has named, if neither settings nor the layout of `[load]` make it part of a project. */
-const isSingle = ({ dir, path, mostFolders }: FoundFile): boolean =>
-  mostFolders === foldersNearFile && !path.includes('/') && !fs.existsSync(join(dir, settingsFile));
-
 /** `drafts` has the unsaved texts of files, by the same names as in `files`. */
 export function checkFiles(
   files: readonly FoundFile[],
@@ -81,14 +75,8 @@ export function checkFiles(
   return [...new Set(files.map(({ dir }) => dir))].flatMap((dir) => {
     const own = files.filter((one) => one.dir === dir);
     const paths = new Set(own.map(({ path }) => path));
-    const rulesVersion = own.every(isSingle) ? formatVersions.projectSettings : undefined;
-    const {
-      files: read,
-      version,
-      sharesHandlers,
-    } = readProject(dir, {
+    const { files: read, sharesHandlers } = readProject(dir, {
       ...target,
-      rulesVersion,
       drafts: Object.fromEntries(
         own.flatMap(({ file, path }) => (drafts.has(file) ? [[path, drafts.get(file) ?? '']] : [])),
       ),
@@ -103,9 +91,9 @@ export function checkFiles(
       if (found !== undefined)
         return { file, text: found.text, findings: [...found.findings, ...untestedNames(dir, found, tests)] };
       const text = drafts.get(file) ?? readTextFile(fs, file).text;
-      const options = { sharesHandlers, ...target, version: rulesVersion ?? version };
+      const options = { sharesHandlers, ...target, isFile: true };
       const findings = /\.(ya?ml|json)$/i.test(path) ? [] : findProblems(text, options);
-      return { file, text, findings: findingsForVersion(findings, options.version) };
+      return { file, text, findings };
     });
   });
 }

@@ -83,7 +83,7 @@ function allFindings(
 }
 
 function told(path: string, text: string, finding: FileFinding): ProjectFinding {
-  const { severity, rule, from, to, message, warnsLater, asksFor, unhandledTopic, scriptPath } = finding;
+  const { severity, rule, from, to, message, asksFor, unhandledTopic, scriptPath } = finding;
   const isPartial = rule === partlyRead;
   const line = to === 0 ? '' : `line ${placeOf(text, from).line}: `;
   return {
@@ -91,7 +91,6 @@ function told(path: string, text: string, finding: FileFinding): ProjectFinding 
     text: `${path}: ${line}${message}`,
     isWarning: severity !== 'note' || isPartial,
     isPartial,
-    warnsLater,
     asksFor,
     unhandledTopic,
     scriptPath,

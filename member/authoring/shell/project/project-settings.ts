@@ -27,7 +27,7 @@ const wrongPlace = 'must be a database and a retention policy, as in metrics.aut
 export const memberPatterns = patterns.min(1, 'must name at least one member');
 
 const settings = z.strictObject({
-  /** Each version changes what some files mean (deploy.md). */
+  /** All mean the same. Version 1 only makes a plan block what that version has done differently (project-files.md). */
   version: z.literal([1, 2, 3, 4, 5, 6, 7], 'must be the number 1, 2, 3, 4, 5, 6 or 7, or be left out').default(1),
   /** Marks the project's maintenance windows as its own. */
   id: z
@@ -46,7 +46,7 @@ const environment = z.strictObject({
   version,
   /** The InfluxDB for a plan's trial and for backtests. */
   influx: influxAddress.optional(),
-  /** For every stream task whose own script declares `telegraf.autogen`. From version 5, also for a new one that names no database. */
+  /** For every stream task whose own script declares `telegraf.autogen`, and for a new one that names no database. */
   dbrp: z
     .string(wrongPlace)
     .transform(parsePlace)

@@ -34,7 +34,6 @@ import {
 export interface ListOptions {
   /** Texts to use instead of what is on disk, by path. */
   readonly drafts?: Readonly<Record<string, string>>;
-  readonly isFlat?: boolean;
   /** See `pathsBelow`. */
   readonly mostFolders?: number;
 }
@@ -52,10 +51,9 @@ export interface Sources {
 }
 
 export const onIgnoreList = `${settingsFile} ignores it`;
-const notFlat = 'a rollout in a pipe loads only the layout of [load]';
 
 /** @throws if the folder can't be read. */
-export function projectSources(dir: string, { drafts, isFlat, mostFolders }: ListOptions): Sources {
+export function projectSources(dir: string, { drafts, mostFolders }: ListOptions): Sources {
   const root = fs.realpathSync(dir);
   const all = pathsBelow(fs, dir, mostFolders);
   const paths = all.filter(mayBeMeant);
@@ -81,7 +79,7 @@ export function projectSources(dir: string, { drafts, isFlat, mostFolders }: Lis
   for (const path of paths.filter((one) => one !== settingsFile)) {
     const { text, error, isLink = false } = isLeftOver(path) ? { text: '' } : read(path);
     const kind = kindOf(path, text, scripts);
-    const reason = isIgnored(path) ? onIgnoreList : skipReason(path, kind, isFlat === true, problem !== undefined);
+    const reason = isIgnored(path) ? onIgnoreList : skipReason(path, kind, problem !== undefined);
     const isDisabled = !isIgnored(path) && nameProblem(path) === undefined && unloadedFolderOf(path) === 'disabled';
     if (kind === undefined && !isLeftOver(path)) data.push(path);
     if (reason === undefined && kind !== undefined && !isLink) {
@@ -156,12 +154,7 @@ function kindOf(path: string, text: string, scripts: ReadonlySet<string>): Sourc
   return has('topic') && has('kind') ? 'handler' : undefined;
 }
 
-function skipReason(
-  path: string,
-  kind: Source['kind'] | undefined,
-  isFlat: boolean,
-  isUnsure: boolean,
-): string | undefined {
+function skipReason(path: string, kind: Source['kind'] | undefined, isUnsure: boolean): string | undefined {
   const problem = nameProblem(path);
   if (problem !== undefined) return problem;
   const folder = unloadedFolderOf(path);
@@ -169,7 +162,7 @@ function skipReason(
   if (folder !== undefined) return `it is in ${folder}/`;
   if (kind === undefined || isFlatPath(path)) return undefined;
   // Without its ignore list, a project would load its archive.
-  return isFlat ? notFlat : isUnsure ? `${settingsFile} has an error` : undefined;
+  return isUnsure ? `${settingsFile} has an error` : undefined;
 }
 
 function nameProblem(path: string): string | undefined {

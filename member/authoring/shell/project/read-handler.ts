@@ -1,8 +1,8 @@
 /** Reads a project's topic handlers, and refuses what a member would refuse. */
+import { isDeepStrictEqual } from 'node:util';
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
-import type { Project, ProjectRequest } from '../../../api/project.ts';
+import type { ProjectRequest } from '../../../api/project.ts';
 import { ownOf } from '../../../base/own-members.ts';
-import { settingsFile } from '../../../base/project-files.ts';
 import { isObject } from '../../../base/shape.ts';
 import { isWireList, isWireObject, plainJson, type WireObject, type WireValue } from '../../../base/wire-value.ts';
 import { fedTopics } from '../../../handlers/check/routes.ts';
@@ -16,16 +16,7 @@ import { handlerDefinition, handlerKeys } from '../../../tasks/load/definition.t
 import { readSpec } from '../../../shell/handlers/topic-handlers.ts';
 import { systemClock } from '../../../shell/time/system-clock.ts';
 import type { Environment } from './project-settings.ts';
-import {
-  broken,
-  documentOf,
-  fileOf,
-  findingIn,
-  skippedParts,
-  type CheckedFile,
-  type FileFinding,
-  type Source,
-} from './source-file.ts';
+import { broken, documentOf, fileOf, findingIn, skippedParts, type CheckedFile, type Source } from './source-file.ts';
 import { valueTraps } from './value-traps.ts';
 
 /** As for a member that sends everything to an inbox, nothing is refused because of the configuration. */
@@ -92,12 +83,7 @@ export function withExampleValues(spec: HandlerSpec): HandlerSpec {
 export function readHandler(
   source: Source,
   environment: Environment,
-  {
-    original,
-    variables: offered,
-    leavesUnset,
-    version,
-  }: Pick<CheckOptions, 'original'> & ProjectRequest & Pick<Project, 'version'>,
+  { original, variables: offered, leavesUnset }: Pick<CheckOptions, 'original'> & ProjectRequest,
 ): CheckedFile {
   const document = documentOf(source);
   const handler = document.ok ? handlerDefinition(document.value) : document;
@@ -107,7 +93,7 @@ export function readHandler(
     return broken(source, 'a handler needs a topic, an id and a kind');
   const [given = null, more] = [own['options'], ownOf(environment.handlers, `${topic}/${id}`)?.options];
   const isOverlaid = more !== undefined && (given === null || isWireObject(given));
-  const written = !isOverlaid ? given : version === 1 ? { ...given, ...more } : merged(given, more);
+  const written = isOverlaid ? merged(given, more) : given;
   const names = variablesIn(written);
   // `echo` and the files of secret stores end a value with a line break, which no URL, header or key may have.
   const valueOf = (name: string): string => (ownOf(offered ?? {}, name) ?? '').replace(/(?<![\r\n])[\r\n]+$/, '');
@@ -130,13 +116,13 @@ export function readHandler(
     ...(original === undefined ? [] : handlerDifferences(body, original)),
     ...skippedParts(source, handlerKeys),
     ...valueTraps(source),
-    ...(isOverlaid && version === 1 ? droppedKeys(source, given, more) : []),
   ];
   const entries = isWireObject(written) ? [...optionParts(written)] : [];
   return {
     ...fileOf(source, { name: { kind: 'handler', id, topic }, body }, findings),
     variableOptions: entries.filter(([, value]) => variablesIn(value as WireValue).length > 0).map(([key]) => key),
     variableNames: [...names],
+    mergedOptions: isOverlaid ? mergedMaps(given, more) : [],
     ...(isUnfilled ? { isUnfilled } : {}),
   };
 }
@@ -150,14 +136,11 @@ function merged(given: WireValue | undefined, more: WireValue): WireValue {
   return Object.fromEntries(all.filter(([key]) => ownOf(more, key) !== null));
 }
 
-/** In version 1, an environment's map replaces the handler's own. */
-function droppedKeys(source: Source, given: WireObject | null, more: WireObject): readonly FileFinding[] {
-  return Object.entries(given ?? {}).flatMap(([name, own]) => {
-    const other = ownOf(more, name);
-    const keys = isWireObject(own) && isWireObject(other) ? Object.keys(own).filter((key) => !(key in other)) : [];
-    const message = `The environment replaces all of "${name}", and so drops ${keys.join(', ')}. To merge them, set version: 2 in ${settingsFile}.`;
-    return keys.length === 0 ? [] : [findingIn(source, message, 'warning', 'replaced-map')];
-  });
+/** The options that have keys from both the handler's map and the environment's. */
+function mergedMaps(given: WireObject | null, more: WireObject): string[] {
+  return Object.entries(more).flatMap(([name, other]) =>
+    isDeepStrictEqual(merged(ownOf(given ?? {}, name), other), merged(null, other)) ? [] : [name],
+  );
 }
 
 function refusalOf(topic: string, body: WireObject): string | undefined {

@@ -183,7 +183,6 @@ it('loads subfolders, and says why it leaves a file out', () => {
     'compose.yml': 'ignored: it is not a task, template or handler',
   });
   expect(found(dir)).toEqual([]);
-  expect(readProject(dir, { isFlat: true }).files.map(({ path }) => path)).toEqual(['kapacitor-lab.yaml']);
 });
 
 it('refuses to load two files with one ID, but checks and tests both', async () => {
@@ -289,7 +288,7 @@ it("tests with the project's sideload files, or says that it has none", async ()
 
 it('takes a project without a version for version 1, and refuses a newer one', () => {
   const read = (text) => readProject(project({ 'kapacitor-lab.yaml': text }));
-  expect(['', 'version: 1', 'version: 2'].map((text) => read(text).version)).toEqual([1, 1, 2]);
+  expect(['', 'version: 1', 'version: 2'].map((text) => read(text).isVersion1)).toEqual([true, true, false]);
   expect(read('version: 8').files[0].error).toContain('written by a newer version');
 });
 
@@ -301,15 +300,16 @@ const overlaid = (version, headers) =>
   });
 const optionsIn = (dir) => readProject(dir, { environment: 'prod' }).files[0].definition.body.options;
 
-it("merges an environment's maps in version 2, where null removes a key", () => {
-  const dir = overlaid(2, '{ timeout: null, headers: { B: null, C: c } }');
+it.each([1, 7])("merges an environment's maps in version %i, where null removes a key", (version) => {
+  const dir = overlaid(version, '{ timeout: null, headers: { B: null, C: c } }');
   expect([optionsIn(dir), found(dir)]).toEqual([{ url: 'http://p', headers: { A: 'a', C: 'c' } }, []]);
 });
 
-it('replaces a map in version 1, and warns of the keys that are lost', () => {
-  const dir = overlaid(1, '{ headers: { B: x, C: c } }');
-  expect(optionsIn(dir).headers).toEqual({ B: 'x', C: 'c' });
-  expect(found(dir)).toEqual([expect.stringMatching(/^prod.yaml:3 warning .*"headers", and so drops A\./)]);
+it.each([
+  ['{ headers: { B: x, C: c } }', ['headers']],
+  ['{ headers: { A: x, B: null }, timeout: 1s }', []],
+])('knows in which options %s keeps keys of the handler', (options, names) => {
+  expect(readProject(overlaid(1, options), { environment: 'prod' }).files[0].mergedOptions).toEqual(names);
 });
 
 it.each([
@@ -400,7 +400,7 @@ it("reads a subfolder with the project's ignore list, environments and templates
     'b.test.yml': 'test',
     'archive/old.tick': 'ignored: kapacitor-lab.yaml ignores it',
   });
-  expect(value).toMatchObject({ top, version: 2, environments: ['prod'] });
+  expect(value).toMatchObject({ top, isVersion1: false, environments: ['prod'] });
   expect(value.files[1].definition.body.vars.limit.value).toBe(7);
   expect(value.files[2].uses).toEqual(['a.tick', 'd.csv']);
   expect(projectFor({ dir: join(top, 'tsaks') }).ok).toBe(false);

@@ -10,7 +10,6 @@ import { conflictIn } from '../../../base/text-checks.ts';
 import type { CheckOptions } from '../../../pipeline/check/finding.ts';
 import { isProjectTest, readProjectTest } from '../../script-tests/project-test.ts';
 import { readScriptTest } from '../../script-tests/script-test.ts';
-import { fileForVersion } from './later-rules.ts';
 import { noEnvironment, readEnvironment, type Environment } from './project-settings.ts';
 import { projectSources, type ListOptions } from './project-sources.ts';
 import { readSilenceFile } from './read-silence.ts';
@@ -49,8 +48,6 @@ export interface ReadOptions
   readonly namesOf?: (script: string | null, tests: readonly ProjectFile[]) => CheckOptions['names'];
   /** Tasks, templates and environments for which this is false are left out. With it, two scripts may have one ID. */
   readonly isWanted?: (path: string) => boolean;
-  /** The version that decides which rules warn, if it is not the project's own. */
-  readonly rulesVersion?: number | undefined;
   readonly onProgress?: (text: string) => void;
 }
 
@@ -58,7 +55,6 @@ export interface ReadOptions
 export function readProject(dir: string, options: ReadOptions = {}): Project<CheckedFile> {
   const { sources, environments, settings, others, ignored, data } = projectSources(dir, options);
   const { prune, version, 'share-script-handlers': sharesHandlers } = settings;
-  const rulesVersion = options.rulesVersion ?? version;
   const names = environments.map(({ path }) => idOf(path));
   const chosen = chosenOf(environments, options.environment);
   const overlay = chosen[0] && readEnvironment(chosen[0]);
@@ -66,14 +62,14 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
   const of = (kind: ProjectFile['kind']): readonly Source[] => sources.filter((source) => source.kind === kind);
   const dataStamp = stampOf(dir, data);
   const tests = of('test').map((source) => readTest(source, (uses) => stampOf(dir, uses) + dataStamp));
-  const handlers = of('handler').map((source) => readHandler(source, environment, { ...options, version }));
+  const handlers = of('handler').map((source) => readHandler(source, environment, options));
   const knowsHandlers = handlers.length > 0 && handlers.every(({ definition }) => definition !== null);
   const handled: Pick<CheckOptions, 'handledTopics'> = knowsHandlers
     ? { handledTopics: handlers.map(({ definition }) => definition?.name.topic ?? '') }
     : {};
   const checkOf = ({ path }: Source): CheckOptions => {
     const tested = options.namesOf?.(path, tests);
-    return { sharesHandlers, ...options, ...handled, version: rulesVersion, ...(tested && { names: tested }) };
+    return { sharesHandlers, ...options, ...handled, isFile: true, ...(tested && { names: tested }) };
   };
   const isWanted = ({ path }: Source): boolean => options.isWanted?.(path) ?? true;
   const scripts = new Scripts(sources);
@@ -105,19 +101,19 @@ export function readProject(dir: string, options: ReadOptions = {}): Project<Che
     ...tests,
     ...(chosen.length > 0 ? chosen : environments)
       .filter(isWanted)
-      .map((source) => withForeignSecrets(checkEnvironment(source, scripts, handlers, version), names))
+      .map((source) => withForeignSecrets(checkEnvironment(source, scripts, handlers), names))
       .map((file) =>
-        chosen.length > 0 ? file : withFindings(file, addedTraps(file, handlers, checkHandler, routesWith, version)),
+        chosen.length > 0 ? file : withFindings(file, addedTraps(file, handlers, checkHandler, routesWith)),
       ),
     ...others,
-  ].map((file) => fileForVersion(file, rulesVersion));
+  ];
   return {
     files: withoutDuplicates(files, options.isWanted === undefined),
     ignored: ignored.map((one) =>
       one.isDisabled === true && isLive(one, scripts, handlers) ? { ...one, isDisabled: false } : one,
     ),
     prune,
-    version,
+    isVersion1: version === 1,
     id: settings.id,
     environments: names,
     requiresTrial: settings.trial === 'required',
@@ -164,23 +160,11 @@ function readTest(source: Source, stamp: (uses: readonly string[]) => string): C
 }
 
 /** Finds the names in an environment that fit nothing, and the values that break a task or a handler. */
-function checkEnvironment(
-  source: Source,
-  scripts: Scripts,
-  handlers: readonly CheckedFile[],
-  version: Project['version'],
-): CheckedFile {
+function checkEnvironment(source: Source, scripts: Scripts, handlers: readonly CheckedFile[]): CheckedFile {
   const environment = readEnvironment(source);
   if (!environment.ok) return broken(source, environment.error);
-  const problems = [
-    ...taskProblems(environment.value, scripts),
-    ...handlerProblems(environment.value, handlers, version),
-  ];
-  const findings = problems.map((problem) =>
-    typeof problem === 'string'
-      ? findingIn(source, problem)
-      : findingIn(source, problem.message, 'warning', problem.rule),
-  );
+  const problems = [...taskProblems(environment.value, scripts), ...handlerProblems(environment.value, handlers)];
+  const findings = problems.map((problem) => findingIn(source, problem));
   const all = [
     ...findings,
     ...skippedParts(source),
@@ -195,11 +179,10 @@ function addedTraps(
   handlers: readonly CheckedFile[],
   check: (file: CheckedFile) => CheckedFile,
   routesWith: (overlay: Environment, read: readonly CheckedFile[]) => RouteTraps,
-  version: Project['version'],
 ): readonly FileFinding[] {
   const environment = readEnvironment(source);
   if (!environment.ok) return [];
-  const read = handlers.map((file) => readHandler(file, environment.value, { version }));
+  const read = handlers.map((file) => readHandler(file, environment.value, {}));
   const routes = routesWith(environment.value, read);
   return read.flatMap((file, at) => {
     const name = `${file.definition?.name.topic}/${file.definition?.name.id}`;
@@ -211,9 +194,6 @@ function addedTraps(
       .map(({ rule, message }) => findingIn(source, `"${name}": ${message}`, 'warning', rule));
   });
 }
-
-/** A text is an error, and anything else a warning. */
-type Problem = string | Pick<FileFinding, 'message' | 'rule'>;
 
 /** Only the scripts know the types of an environment's vars. */
 function environmentTraps(environment: Environment, scripts: Scripts): readonly Trap[] {
@@ -246,19 +226,13 @@ function* taskProblems(environment: Environment, scripts: Scripts): Generator<st
   for (const name of unusedVars) yield `no task has a var "${name}"`;
 }
 
-function* handlerProblems(
-  environment: Environment,
-  handlers: readonly CheckedFile[],
-  version: Project['version'],
-): Generator<Problem> {
+function* handlerProblems(environment: Environment, handlers: readonly CheckedFile[]): Generator<string> {
   const byName = new Map(handlers.map((file) => [`${file.definition?.name.topic}/${file.definition?.name.id}`, file]));
   const areAllRead = handlers.every(({ definition }) => definition !== null);
   for (const name of Object.keys(environment.handlers)) {
     const file = byName.get(name);
     if (file === undefined && areAllRead) yield `the project has no handler "${name}". Write it as topic/id`;
-    const { error, findings = [] } = file === undefined ? {} : readHandler(file, environment, { version });
-    for (const { rule, message } of findings)
-      if (rule === 'replaced-map') yield { rule, message: `${name}: ${message}` };
+    const { error } = file === undefined ? {} : readHandler(file, environment, {});
     if (typeof error === 'string') yield `the handler ${name}: ${error.replace(/^line \d+: /, '')}`;
   }
 }

@@ -1,7 +1,6 @@
 /** Reads a project's tasks and templates, and refuses what a member would refuse. */
 import { withPlace } from '../../../base/dbrp-statement.ts';
 import { isErrorOf } from '../../../base/error-words.ts';
-import { everyWayVersion } from '../../../base/format-version.ts';
 import { ownOf } from '../../../base/own-members.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import { inlineTopicName } from '../../../base/script-topic.ts';
@@ -9,7 +8,7 @@ import { isWireObject, plainJson, type WireObject, type WireValue } from '../../
 import { nearest } from '../../../base/nearest.ts';
 import type { KnownOutline } from '../../../health/routes/outline.ts';
 import { findProblems } from '../../check/check-script.ts';
-import { laterError, type CheckOptions } from '../../../pipeline/check/finding.ts';
+import type { CheckOptions } from '../../../pipeline/check/finding.ts';
 import { offsetOf } from '../../../pipeline/check/script-text.ts';
 import { definePipeline } from '../../../pipeline/define.ts';
 import type { PipelineDefinition } from '../../../pipeline/definition.ts';
@@ -231,7 +230,7 @@ export function readTask(
   const { defined, standIns } = compiled;
   const named = placesOf(settings, defined.ok ? defined.value : undefined);
   const guessesDatabase = named[0] === defaultPlace;
-  const dbrps = guessesDatabase && defined.ok ? [guessedPlace(defined.value, environment, options)] : named;
+  const dbrps = guessesDatabase && defined.ok ? [guessedPlace(defined.value, environment)] : named;
   const members = membersOf(id, settings, environment);
   const isCluster = options.isCluster === true && fitsSeveral(members);
   const type = defined.ok ? defined.value.type : 'stream';
@@ -248,9 +247,7 @@ export function readTask(
   };
   const inScript = [
     ...findProblems(script.text, { ...options, isCluster, vars: vars.value, dbrps }, compiled).map(withTemplateAdvice),
-    ...(defined.ok ? inlineRefusals(script.text, defined.value) : []).map((one) =>
-      standIns.length === 0 ? one : laterError(one, options),
-    ),
+    ...(defined.ok ? inlineRefusals(script.text, defined.value) : []),
   ];
   const isDeclared = defined.ok && defined.value.dbrps.length > 0;
   const sentPlaces = (isDeclared ? givenPlaces(settings) : dbrps).map(({ db, rp }) => ({ db, rp }));
@@ -275,9 +272,9 @@ export function readTask(
 export const fitsSeveral = (members: readonly string[] = ['*']): boolean =>
   members.length > 1 || members.some((pattern) => /[*?[]/.test(pattern));
 
-/** The environment's database, unless the project is older than that rule, or a `from()` asks for another. */
-function guessedPlace({ type, nodes }: PipelineDefinition, { dbrp }: Environment, { version = 1 }: CheckOptions): Dbrp {
-  if (dbrp === undefined || version < everyWayVersion || type !== 'stream') return defaultPlace;
+/** The environment's database, unless a `from()` asks for another. */
+function guessedPlace({ type, nodes }: PipelineDefinition, { dbrp }: Environment): Dbrp {
+  if (dbrp === undefined || type !== 'stream') return defaultPlace;
   const reads = ({ database, retentionPolicy }: FromNode): boolean =>
     [dbrp.db, ''].includes(database) && [dbrp.rp, ''].includes(retentionPolicy);
   return nodes.filter((node) => node instanceof FromNode).every(reads) ? dbrp : defaultPlace;
@@ -321,12 +318,11 @@ function inSettings(
 ): readonly FileFinding[] {
   const foreign = inScript
     .filter(({ severity }) => severity === 'error' || script.kind === 'template')
-    .map(({ severity, rule, message, since, asksFor, unhandledTopic }) => {
+    .map(({ severity, rule, message, asksFor, unhandledTopic }) => {
       const text = script.kind === 'template' ? message.replace(/ If this script is a template.*/, '') : message;
       return {
         ...findingIn(source, text.replace(/ at line \d+, column \d+/, ''), severity, rule),
         message: `${script.path}: ${text}`,
-        since,
         asksFor,
         unhandledTopic,
         scriptPath: script.path,

@@ -2,7 +2,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { HandlerSpec } from '../../../alerts/model/event.ts';
 import { ignoredRules } from '../../../base/check-ignore.ts';
-import { everyWayVersion } from '../../../base/format-version.ts';
 import { grouped } from '../../../base/grouped.ts';
 import { inlineTopicName } from '../../../base/script-topic.ts';
 import { blankComments } from '../../../base/yaml-comments.ts';
@@ -20,9 +19,7 @@ import { withExampleValues } from './read-handler.ts';
 import { SameIds } from './same-ids.ts';
 import { idOf, withFindings, type CheckedFile, type FileFinding } from './source-file.ts';
 
-type Trap = Pick<FileFinding, 'severity' | 'rule' | 'message' | 'since'> & { readonly key: string };
-
-const later = (trap: Trap): Trap => ({ ...trap, since: everyWayVersion });
+type Trap = Pick<FileFinding, 'severity' | 'rule' | 'message'> & { readonly key: string };
 
 export interface RouteFacts {
   /** Those of all tasks. Undefined if one of them can't be read. */
@@ -43,7 +40,7 @@ export class RouteTraps {
   readonly #wiring: Wiring;
   /** Its routes end at a group or a summary, which may report an alert at the level of another one. */
   readonly #direct: Wiring;
-  #alerts: { readonly all: readonly OutlinedAlert[] | undefined; readonly hasUdf: boolean } | undefined;
+  #alerts: { readonly all: readonly OutlinedAlert[] | undefined } | undefined;
   #sameIds = new SameIds([]);
   #sourcesOf: ReturnType<typeof topicSources> | undefined;
 
@@ -59,16 +56,8 @@ export class RouteTraps {
     if (this.#alerts !== undefined) return this.#alerts.all;
     const outlines = this.#specs.length === this.#facts.handlers.length ? this.#facts.outlines() : undefined;
     this.#sameIds = new SameIds(outlines ?? []);
-    const hasUdf = outlines?.some(({ known }) => known === 'partly') === true;
-    this.#alerts = { all: outlines?.flatMap(({ alerts }) => alerts), hasUdf };
+    this.#alerts = { all: outlines?.flatMap(({ alerts }) => alerts) };
     return this.#alerts.all;
-  }
-
-  /** Before version 5, one script with a UDF hid what follows from the scripts. `others` gives what showed even then. */
-  #dated(traps: readonly Trap[], others: () => readonly Trap[] = () => []): readonly Trap[] {
-    if (this.#alerts?.hasUdf !== true) return traps;
-    const old = others().map(({ message }) => message);
-    return traps.map((trap) => (old.includes(trap.message) ? trap : later(trap)));
   }
 
   #sources(topic: string): readonly AlertSource[] {
@@ -94,15 +83,8 @@ export class RouteTraps {
       (hasRule('misread-value', key) || hasRule('unfilled-variable', key) || (isOverlaid && lacksAddress));
     const traps = handlerTraps(spec, sources).filter((trap) => !isSaid(trap));
     const untested = traps.some(({ rule }) => rule === 'missing-tag') ? [] : this.#untestedNames(spec);
-    return placed(
-      file,
-      [
-        ...this.#dated(traps, () => handlerTraps(spec)),
-        ...untested,
-        ...this.#dated(this.#unfed(spec)),
-        ...this.#twice(spec),
-      ],
-      (key) => new RegExp(`\\b${key.replace(/\W/g, '.')}"?:`, 'i').exec(blankComments(file.text)),
+    return placed(file, [...traps, ...untested, ...this.#unfed(spec), ...this.#twice(spec)], (key) =>
+      new RegExp(`\\b${key.replace(/\W/g, '.')}"?:`, 'i').exec(blankComments(file.text)),
     );
   }
 
@@ -112,7 +94,7 @@ export class RouteTraps {
     // A script and the file beside it are one task.
     if (file.text !== script && file.definition?.body['template-id'] === '') return file;
     const inhibition = /\.\s*(category|inhibit)\b/.test(script) ? this.#inhibition(idOf(file.path)) : [];
-    const traps = this.#dated([...inhibition, ...this.#unheard(idOf(file.path))]);
+    const traps = [...inhibition, ...this.#unheard(idOf(file.path))];
     // One comment in a template covers all its tasks.
     const sharedIds = ignoredRules({ text: script }).includes('same-id') ? [] : this.#sharedIds(idOf(file.path));
     return placed(file, [...traps, ...sharedIds], (key) => new RegExp(`\\.${key}\\(`).exec(file.text));
@@ -154,8 +136,7 @@ export class RouteTraps {
       if (open.length === 0 || wanted.length === 0 || this.#hasIdleHandler(topic)) return [];
       const cause = `the handlers that the topic ${topic} leads to match only ${wanted.join(' or ')}`;
       const message = `Nobody is notified of ${node}. It can only be ${open.join(' or ')}, but ${cause}.`;
-      const trap = { severity: 'warning', rule: 'never-matches', key: 'topic', message } as const;
-      return [own.length > 0 ? later(trap) : trap];
+      return [{ severity: 'warning', rule: 'never-matches', key: 'topic', message }];
     });
   }
 

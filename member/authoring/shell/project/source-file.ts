@@ -21,8 +21,6 @@ export interface Source {
 export interface FileFinding extends Finding {
   /** The key whose value is at fault. */
   readonly key?: string | undefined;
-  /** True for a note that is a warning in the newest version of a project. */
-  readonly warnsLater?: true;
   /** Set if it is about the script or template that this file uses. */
   readonly scriptPath?: string;
 }

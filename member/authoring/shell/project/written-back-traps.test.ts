@@ -31,7 +31,7 @@ test.for<[string, Record<string, string>, string[]]>([
   ['a disabled writer', { 'copy.yaml': 'status: disabled' }, []],
   ['a reader with a file beside it', { 'total.yaml': 'status: enabled' }, ['warning']],
   ['a reader that turns the rule off', { 'total.tick': `// check-ignore: written-back\n${total()}` }, []],
-  ['a project of version 3', { 'kapacitor-lab.yaml': 'version: 3' }, ['note']],
+  ['a project of version 3', { 'kapacitor-lab.yaml': 'version: 3' }, ['warning']],
 ])('judges %s', ([, files, expected]) => {
   expect(severities(projectFolder({ ...pair, ...files }))).toEqual(expected);
 });
@@ -40,11 +40,10 @@ test('says nothing for a single server', () => {
   expect(severities(projectFolder(pair), false)).toEqual([]);
 });
 
-test('warns for a single file, but not for a file or a folder of an older project', () => {
-  const dir = projectFolder({ ...pair, 'kapacitor-lab.yaml': 'version: 3' });
-  expect(severities(join(dir, 'total.tick'))).toEqual(['note']);
+test('warns for a single file, and for a folder without settings', () => {
+  const dir = projectFolder(pair);
   fs.rmSync(join(dir, 'kapacitor-lab.yaml'));
-  expect(severities(dir)).toEqual(['note']);
+  expect(severities(dir)).toEqual(['warning']);
   expect(severities(join(dir, 'total.tick'))).toEqual(['warning']);
 });
 

@@ -1,5 +1,4 @@
 /** Every member writes its own copy of a task's points. InfluxDB stores them as one, but sends each copy to its subscribers. */
-import { later } from '../../../pipeline/check/finding.ts';
 import { offsetOf } from '../../../pipeline/check/script-text.ts';
 import type { Dbrp } from '../../../pipeline/task-types.ts';
 import { ancestorsOf } from '../../../pipeline/graph/walk.ts';
@@ -59,7 +58,7 @@ function withTraps(file: CheckedFile, reader: CompiledTask | undefined, outputs:
       to,
       message,
     } as const;
-    return [reader.standIns.length + writer.standIns.length === 0 ? finding : later(finding)];
+    return [finding];
   });
   return withFindings(file, findings);
 }

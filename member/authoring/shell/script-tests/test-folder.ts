@@ -308,7 +308,7 @@ class TestFiles {
   readonly warnings: string[] = [];
   /** Guesses that only matter if the test fails. */
   readonly mistakes: string[] = [];
-  /** Warnings that fail no test, because they are beside its point, or the project is older than they are. */
+  /** Warnings that fail no test, because they are beside its point. */
   readonly tolerated: string[] = [];
   private readonly undated = new Set<TestContent['writes'][number]>();
 
@@ -360,12 +360,8 @@ class TestFiles {
     if (text === undefined) return [];
     const lines = seriesToLines(text);
     if (!lines.ok) throw new Error(`${basename(file)}: ${lines.error}`);
-    for (const warning of seriesWarnings(text)) {
-      const isTolerated = warning.isSawtooth === true && versionOf(projectOf(file, this.folder).dir) < 3;
-      (isTolerated ? this.tolerated : this.warnings).push(
-        ...about(file, [problemInFile(warning, text, this.text(file, {}))]),
-      );
-    }
+    for (const warning of seriesWarnings(text))
+      this.warnings.push(...about(file, [problemInFile(warning, text, this.text(file, {}))]));
     const write = { place: null, lines: lines.value };
     if (!namesStart(text)) this.undated.add(write);
     return [write];
@@ -381,9 +377,8 @@ class TestFiles {
     const hasSettings = ['yaml', 'yml', 'json'].some((ending) =>
       fs.existsSync(file.replace(/(?<![^.])[^.]*$/, ending)),
     );
-    // From version 3 on, a script's test is about the rule itself, and the project's tests are about its environments.
-    const isShared = this.environment !== undefined && test.isForEnvironment !== true && versionOf(dir) >= 3;
-    const environment = isShared ? undefined : this.environment;
+    // A script's test is about the rule itself, and the project's tests are about its environments.
+    const environment = test.isForEnvironment === true ? this.environment : undefined;
     const options = {
       drafts: this.draftsIn(dir),
       environment,
@@ -450,10 +445,6 @@ class TestFiles {
     if (coarse !== undefined) this.warnings.push(...about(file, [coarse]));
     return { writes: readTestData(text), queries: [] };
   }
-}
-
-function versionOf(dir: string): number {
-  return fs.existsSync(join(dir, settingsFile)) ? projectSources(dir, { mostFolders: 1 }).settings.version : 1;
 }
 
 /** Without settings that mark its top, a project begins above the test's folder `tests/`, as it does above `tasks/`. */

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { laterWarningLines } from '../../../api/later-warnings.ts';
 import { projectFolder } from '../../../shell/testing/project-folder.ts';
 import { checkFiles, filesBelow } from './check-files.ts';
 import { readProject } from './read-project.ts';
@@ -15,7 +14,7 @@ test.each([
   ['a quoted star', { 'a.tick': warns(".groupBy('*')") }, ['quoted-star']],
   ['an unheard rule with a log', { ...pager, 'a.tick': warns('', ".log('/tmp/a')") }, ['never-matches']],
   ['an unheard rule with a UDF', { ...pager, 'a.tick': warns('@score()') }, ['never-matches']],
-])('%s warns only from version 5 on', (_name, files, expected) => {
+])('%s warns in every version', (_name, files, expected) => {
   const found = (version: number) =>
     checkFiles(filesBelow(projectFolder({ ...files, 'kapacitor-lab.yaml': `version: ${version}` })).found, {
       isCluster: true,
@@ -23,13 +22,14 @@ test.each([
       .flatMap(({ findings }) => findings)
       .filter(({ rule }) => rule !== 'udf')
       .map(({ severity, rule }) => `${severity} ${rule}`);
-  expect([found(5), found(4)]).toEqual(['warning', 'note'].map((kind) => expected.map((rule) => `${kind} ${rule}`)));
+  const warnings = expected.map((rule) => `warning ${rule}`);
+  expect([found(1), found(7)]).toEqual([warnings, warnings]);
 });
 
 test.each([
   [5, 'stream|from()', 'metrics.week'],
   [5, 'stream|from()@score()', 'metrics.week'],
-  [4, 'stream|from()', 'telegraf.autogen'],
+  [1, 'stream|from()', 'metrics.week'],
   [5, "stream|from().database('telegraf')", 'telegraf.autogen'],
   [5, 'dbrp "own"."autogen"\nstream|from()', 'own.autogen'],
 ])("in version %i, %j reads %s with the environment's dbrp", (version, start, place) => {
@@ -43,10 +43,7 @@ test.each([
   expect(guessesDatabase).toBe(!start.startsWith('dbrp'));
 });
 
-test.each([
-  [5, 'note', ['2 notes of check would be warnings with version: 7 in kapacitor-lab.yaml.']],
-  [6, 'warning', []],
-])('in version %i, a missing or repeated condition is a %s', (version, severity, lines) => {
+test.each([1, 7])('in version %i, a missing or repeated condition is a warning', (version) => {
   const dir = projectFolder({
     'kapacitor-lab.yaml': `version: ${version}`,
     'a.tick': "stream|from()|alert().topic('t')",
@@ -54,8 +51,7 @@ test.each([
   });
   const findings = checkFiles(filesBelow(dir).found, {}).flatMap((file) => file.findings);
 
-  expect(findings).toMatchObject([{ severity }, { severity }]);
-  expect(laterWarningLines(findings)).toEqual(lines);
+  expect(findings).toMatchObject([{ severity: 'warning' }, { severity: 'warning' }]);
 });
 
 const post = "|httpPost('http://receiver.test/')";
@@ -65,19 +61,19 @@ const lasting = `|stateCount(lambda: "mean" < 10)|alert().crit(lambda: "state_co
 const readsIdle = `|alert().crit(lambda: "idle" < 10).topic('t')`;
 
 test.each([
-  [`${means}${post}${readsIdle}`, ['note missing-field'], ['warning missing-field']],
-  [`${means}${readsIdle}${post}`, ['warning missing-field'], ['warning missing-field']],
-  [`${means}${post}.codeField('idle')${readsIdle}`, [], []],
-  [`${oneRow}${post}${lasting}`, ['note one-row'], ['warning one-row']],
-  [`${oneRow}|barrier().idle(5m)${lasting}`, ['note one-row'], ['warning one-row']],
-  [`${oneRow}|sample(2)${lasting}`, ['note one-row'], ['warning one-row']],
-  [`${oneRow}|log()${lasting}`, ['warning one-row'], ['warning one-row']],
-])('looks past the nodes that pass points on, and warns from version 7 on: %s', (script, before, since) => {
+  [`${means}${post}${readsIdle}`, ['warning missing-field']],
+  [`${means}${readsIdle}${post}`, ['warning missing-field']],
+  [`${means}${post}.codeField('idle')${readsIdle}`, []],
+  [`${oneRow}${post}${lasting}`, ['warning one-row']],
+  [`${oneRow}|barrier().idle(5m)${lasting}`, ['warning one-row']],
+  [`${oneRow}|sample(2)${lasting}`, ['warning one-row']],
+  [`${oneRow}|log()${lasting}`, ['warning one-row']],
+])('looks past the nodes that pass points on: %s', (script, expected) => {
   const found = (version: number) =>
     checkFiles(filesBelow(projectFolder({ 'a.tick': script, 'kapacitor-lab.yaml': `version: ${version}` })).found, {})
       .flatMap(({ findings }) => findings)
       .filter(({ rule }) => rule === 'missing-field' || rule === 'one-row')
       .map(({ severity, rule }) => `${severity} ${rule}`);
 
-  expect([found(6), found(7)]).toEqual([before, since]);
+  expect([found(1), found(7)]).toEqual([expected, expected]);
 });
