@@ -5,6 +5,7 @@
 export const slowPaths = [
   '.tools/docs/telegraf-data.test.ts',
   'member/sim/',
+  'e2e/released-homes.test.ts',
   'e2e/window-judge/',
   'electron/command/rules-command.test.ts',
   'electron/deploy/write/rollout.test.ts',

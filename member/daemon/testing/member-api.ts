@@ -11,9 +11,12 @@ export type JsonObject = Readonly<Record<string, unknown>>;
 export class MemberApi {
   /** The base URL, ending in `/kapacitor/v1`. */
   readonly url: string;
+  readonly #headers: Readonly<Record<string, string>>;
 
-  constructor(url: string) {
+  /** `login` is `NAME:PASSWORD`, for a member that asks for one. */
+  constructor(url: string, login?: string) {
     this.url = url;
+    this.#headers = login === undefined ? {} : { authorization: `Basic ${btoa(login)}` };
   }
 
   /**
@@ -22,7 +25,7 @@ export class MemberApi {
    */
   async ask(method: string, path: string, body?: object | string): Promise<Answer> {
     const payload = typeof body === 'object' ? JSON.stringify(body) : body;
-    const response = await fetch(this.url + path, { method, ...(payload === undefined ? {} : { body: payload }) });
+    const response = await fetch(this.url + path, { method, headers: this.#headers, body: payload ?? null });
     return { status: response.status, text: await response.text() };
   }
 
