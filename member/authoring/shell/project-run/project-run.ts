@@ -211,8 +211,11 @@ export class ProjectRun {
       this.#fail(`the handler ${handler} can't send`, delivery.error);
       return { kind: 'sender-refused', message: delivery.error };
     }
-    if (delivery.value !== null)
-      this.#witness.onSent({ handler, atMs: this.lone.process.wallMs(), event, delivery: delivery.value });
+    if (delivery.value === null) return null;
+
+    // A script topic's name doesn't say which node has sent the event, but that of the handler's own topic does.
+    const sent = { handler, event: { ...event, topic: spec.topic }, delivery: delivery.value };
+    this.#witness.onSent({ ...sent, atMs: this.lone.process.wallMs() });
     return null;
   }
 
