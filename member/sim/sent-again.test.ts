@@ -183,6 +183,36 @@ describe.for([1, 3])('with %i members', (count) => {
     expect(bench.told()).toEqual(['a=OK']);
   });
 
+  test.for([0, 4_000])(
+    "a page arrives once after a script's URL is corrected on members %i ms apart",
+    async (apartMs) => {
+      const script = (url: string) => `${from}${levels}.id('{{ index .Tags "h" }}').stateChangesOnly().post('${url}')`;
+      const { bench, cluster, refuse, repair } = await open(
+        count,
+        { t: script('http://typo') },
+        { sharing: [0, 1, 2] },
+      );
+      refuse('wrong-key');
+      await bench.feed(10, { a: critical });
+      repair();
+
+      for (let member = 0; member < count; member++) {
+        cluster.define('t', script('http://pager'), [member]);
+        await bench.wait(apartMs);
+      }
+      await bench.feed(30, { a: critical });
+      expect(bench.told()).toEqual(['a=CRITICAL']);
+
+      // The script topic is deleted while nobody runs it, and is then filled again.
+      for (let member = 0; member < count; member++) cluster.tasks(member).delete('t');
+      await bench.wait(200_000);
+      cluster.define('t', script('http://pager'));
+      await bench.feed(30, { a: critical });
+      await bench.feed(10, { a: ok });
+      expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
+    },
+  );
+
   test('a receiver gets one probe at a time for all its scripts, and then each page once', async () => {
     const script = `${from}${levels}.id('{{ .TaskName }}').stateChangesOnly().post('http://pager')`;
     const scripts = Object.fromEntries(Array.from({ length: 20 }, (_, index) => [`t${index}`, script]));
