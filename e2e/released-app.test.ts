@@ -52,6 +52,12 @@ test.each(['ee50bb58', '5304132d'])('the plan from %s opens whole', async (relea
   expect(storedPlan(await plan())).toMatchObject({ ...JSON.parse(textOf('lab/plan.json')), dir: at('lab') });
 });
 
+test('an alert in the journal from ee50bb58 gets the owners that only its steps name', async () => {
+  writeFileSync(at('lab/journal.jsonl'), gunzipSync(readFileSync(join(released, 'ee50bb58/lab/journal.jsonl.gz'))));
+  const { alerts } = await readPast(at('lab/journal.jsonl'));
+  expect(alerts).toMatchObject([{ event: 'test', owners: ['kapacitor-2', 'kapacitor-1'], facts: null }]);
+});
+
 describe('files from 5304132d', () => {
   test('the journal, the inbox, the measurements and the record of a copy', async () => {
     const { marks, alerts } = await readPast(at('lab/journal.jsonl'));
