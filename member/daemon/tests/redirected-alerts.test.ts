@@ -55,7 +55,7 @@ const everything = [
   '/t/cpu kafka',
   '/t/cpu slack',
   '/t/main%3Ahot%3Aalert2 log',
-  '/t/main%3Ahot%3Aalert2 post',
+  '/t/script%3Ahot post',
 ];
 
 test('with redirect-to, alerts and posted points reach only the inbox', async () => {
@@ -85,16 +85,18 @@ test('receivers include those behind a publish and in scripts, and say where the
   });
   await rule('both', ".topic('cpu').slack()");
   await rule('alone', ".post('http://localhost:19080/t/a').tcp('127.0.0.1:19081')");
+  await rule('logged', ".log('/dev/null')");
   const listed = (topic: string) => api.get(`/cluster/receivers?topic=${topic}&inbox=http://127.0.0.1:19080`);
   expect(await listed('cpu')).toEqual({
     receivers: [
       { topic: 'ops', handler: 'pager', kind: 'post', entry: '', place: 'outside', usable: true },
-      { topic: 'main:both:alert2', handler: 'slack-0', kind: 'slack', entry: '', place: 'unknown', usable: false },
+      { topic: 'script:both', handler: 'slack-0', kind: 'slack', entry: '', place: 'unknown', usable: false },
     ],
     places: { outside: 1, unknown: 1 },
-    scripts: ['main:alone:alert2'],
+    scripts: ['main:logged:alert2'],
   });
-  expect((await listed('main:alone:alert2')).places).toEqual({ inbox: 1, here: 1 });
+  expect((await listed('script:alone')).places).toEqual({ inbox: 1, here: 1 });
+  expect((await api.get('/cluster/topics')).topics.map(({ topic }) => topic)).toContain('script:alone');
 });
 
 test('the lab can redirect the alerts of a running member', async () => {
