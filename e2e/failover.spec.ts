@@ -149,7 +149,7 @@ test('the first owner frozen, then thawed: still exactly one delivery', async ()
   }
 });
 
-test('with inline handlers, each member delivers by itself: three deliveries', async () => {
+test('with inline handlers, one member delivers too', async () => {
   await defineTask(
     lab.ready.members,
     'inline',
@@ -160,10 +160,10 @@ test('with inline handlers, each member delivers by itself: three deliveries', a
     (await deliveries(lab, 'inline'))
       .filter(({ level }) => level === wanted)
       .reduce((sum, { count }) => sum + count, 0);
-  await expect.poll(() => total('CRITICAL')).toBe(3);
+  await expect.poll(() => total('CRITICAL')).toBe(1);
   // A member sends an alert's events in order, so no copy can follow its OK.
   await write(apis(), `inline value=5 ${Date.now()}000000`);
-  await expect.poll(() => total('OK')).toBe(3);
-  expect(await total('CRITICAL')).toBe(3);
+  await expect.poll(() => total('OK')).toBe(1);
+  expect(await total('CRITICAL')).toBe(1);
   expect((await clusterView(apis()[0] ?? '')).state).toBe('initialized');
 });

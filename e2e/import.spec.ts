@@ -51,8 +51,7 @@ stream
       (await deliveries(lab, topic)).flatMap(({ by }) => by.map(({ handler }) => handler ?? '')).sort();
     await until(async () => (await handlersOf('cpu')).length >= 3, 15_000);
     expect(await handlersOf('cpu')).toEqual(['exec', 'post', 'slack']);
-    // Every member runs the script's inline handlers, so this alert arrives once from each member.
-    await until(async () => (await handlersOf('main:cpu_used:alert2')).length >= 3, 15_000);
+    await expect.poll(() => handlersOf('script:cpu_used')).toEqual(['post']);
     expect([real.asked, existsSync(ran)]).toEqual([[], false]);
 
     const again = await run('lab/kapacitor-lab.js', ['import', '--from', source.api, '--dir', lab.dir, '--json']);

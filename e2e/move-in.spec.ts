@@ -34,8 +34,7 @@ const topicsOfDown = async (target) =>
 
 async function clearDown(targets: readonly SecuredMember[]): Promise<void> {
   const clear = (target, topic) => target.call(`/alerts/topics/${topic}/events/down`, { method: 'DELETE' });
-  for (const topic of ['once', 'repeating']) await clear(targets[0], topic);
-  for (const target of targets) await clear(target, 'main:inline:alert2');
+  for (const topic of ['once', 'repeating', 'script:inline']) await clear(targets[0], topic);
 }
 
 for (const [title, program, size] of [
@@ -53,10 +52,9 @@ for (const [title, program, size] of [
         .filter(({ path }) => path === `/${task}`)
         .map(({ body }) => `${JSON.parse(body).id} ${JSON.parse(body).level}`)
         .toSorted();
-    /** Waits until each task's receiver has exactly these new alerts. Each member sends the inline ones. */
-    const expectNews = async (news: readonly string[], senders: number): Promise<void> => {
-      const inline = news.flatMap((one) => Array<string>(senders).fill(one));
-      await expect.poll(() => tasks.map(told)).toEqual([news, news, inline]);
+    /** Waits until each task's receiver has exactly these new alerts. */
+    const expectNews = async (news: readonly string[]): Promise<void> => {
+      await expect.poll(() => tasks.map(told)).toEqual([news, news, news]);
       pager.asked.length = 0;
     };
     try {
@@ -78,19 +76,16 @@ for (const [title, program, size] of [
       await define('/tasks', rule('repeating', ".topic('repeating')"));
       await define('/tasks', rule('inline', `.stateChangesOnly().post('${pager.url}/inline')`));
       await write([source], { stays: 2, ends: 2, returns: 2, down: 2 });
-      await expectNews(['down CRITICAL', 'ends CRITICAL', 'returns CRITICAL', 'stays CRITICAL'], 1);
-      for (const target of targets)
-        expect(await importInto(target, source)).toMatch(
-          size === 1 ? /page once[^]*Carried 12 open/ : /page 2 times:\s+inline\n[^]*Carried 12 open/,
-        );
+      await expectNews(['down CRITICAL', 'ends CRITICAL', 'returns CRITICAL', 'stays CRITICAL']);
+      for (const target of targets) expect(await importInto(target, source)).toMatch(/page once[^]*Carried 12 open/);
 
       await write([source], { returns: 0 });
-      await expectNews(['returns OK'], 1);
+      await expectNews(['returns OK']);
       expect(await importInto(targets[0], source, '--all-members')).toContain('Carried 9 open');
       for (const target of targets)
         for (const id of tasks) await target.call(`/tasks/${id}`, { method: 'PATCH', json: { status: 'enabled' } });
       await write(targets, { stays: 2, ends: 0, returns: 2, fresh: 2 });
-      await expectNews(['ends OK', 'fresh CRITICAL', 'returns CRITICAL'], size);
+      await expectNews(['ends OK', 'fresh CRITICAL', 'returns CRITICAL']);
       for (const target of targets)
         await expect
           .poll(() => target.call('/alerts/topics/once/events/stays'))
@@ -99,15 +94,15 @@ for (const [title, program, size] of [
       // A host that has been down all the time is listed, until somebody clears its alerts.
       for (const target of targets) expect(await topicsOfDown(target)).toHaveLength(tasks.length);
       await clearDown(targets);
-      await expectNews(['down OK'], size);
+      await expectNews(['down OK']);
       for (const target of targets) await expect.poll(() => topicsOfDown(target)).toEqual([]);
 
       // A level that is carried for a running task would hide this host's first page.
       await write([source], { late: 2 });
-      await expectNews(['late CRITICAL'], 1);
+      await expectNews(['late CRITICAL']);
       for (const target of targets) expect(await importInto(target, source)).toContain('already run on the target');
       await write(targets, { stays: 0, late: 2 });
-      await expectNews(['late CRITICAL', 'stays OK'], size);
+      await expectNews(['late CRITICAL', 'stays OK']);
     } finally {
       for (const member of [source, ...targets]) await member.stop();
       await pager.close();

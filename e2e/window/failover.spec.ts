@@ -43,7 +43,7 @@ test('the failover scenario: every step completes, and the second owner delivers
 
   const answer = await fetch(`${await inboxOf(lab.home)}/deliveries`);
   const { deliveries }: { deliveries: readonly InboxRecord[] } = await answer.json();
-  // Check only this topic. Other tests on the same lab use inline handlers, which deliver each alert once per member.
+  // Check only this topic. Other tests on the same lab have topics of their own.
   const shared = deliveries.filter(({ topic }) => topic === 'cpu-alerts');
   expect(shared.filter(({ count }) => count !== 1)).toEqual([]);
 });

@@ -25,7 +25,7 @@ const home = freshHome();
 let app: AppHost;
 let apis: readonly string[];
 
-/** The inline handler makes every member send the alert, which shows that each of them runs the script. */
+/** The inline handler gives every member a topic of its own, which shows that each of them runs the script. */
 const script = (limit: string) => `dbrp "telegraf"."autogen"
 
 stream
@@ -71,7 +71,11 @@ async function expectAlertFromAll(name: string) {
       .flatMap(({ by }) => by.filter(({ handler }) => handler === 'post'));
     return new Set(posts.map(({ member }) => member)).size;
   };
-  await expect.poll(senders).toBe(3);
+  await expect.poll(senders).toBe(1);
+  for (const api of apis) {
+    const event = async () => (await fetch(`${api}/kapacitor/v1/alerts/topics/main:room:alert2/events/${name}`)).json();
+    await expect.poll(event).toMatchObject({ state: { level: 'CRITICAL' } });
+  }
 }
 
 async function type(text: string) {

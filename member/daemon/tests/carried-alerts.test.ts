@@ -31,8 +31,8 @@ test('refuses alerts that it cannot read', async () => {
 
 test.for([
   ['a topic', 't', 't', ''],
-  ['the script', 'main:a:alert2', 'main:a:alert2', ''],
-  ['a shared script', 'main:a:alert2', 'script:a', '[alert]\nshare-script-handlers = true'],
+  ['the script', 'main:a:alert2', 'main:a:alert2', '[alert]\nshare-script-handlers = false'],
+  ['a shared script', 'main:a:alert2', 'script:a', ''],
 ])(
   'lists the alerts of silent hosts until data or a clear ends them, with the handler in %s',
   async ([, topic, shown, toml]) => {

@@ -130,8 +130,9 @@ test('problems.tick tells its receiver of a second difference, although the firs
   expect(first.message).toMatch(/^1 task runs on fewer members than redundancy asks for: a /);
 });
 
-test('names a task with a handler in its script, wherever it runs', async () => {
-  const { one, two } = await pair();
+test('names a task with a handler in its script, wherever it runs, if members do not share it', async () => {
+  const unshared = '[alert]\nshare-script-handlers = false';
+  const { one, two } = await pair([unshared, unshared]);
   const task = { id: 'rule', script: `stream|from()|alert().crit(lambda: TRUE).post('http://127.0.0.1:9/')` };
   await one.define(task);
   await two.shows('/cluster', /nobody is told while one member is down: rule /);

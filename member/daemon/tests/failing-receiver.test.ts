@@ -19,7 +19,7 @@ test('reports its backlog everywhere, keeps it across a crash, and then delivers
   await first.api.define({ id: 't', script: `stream|from()${alert}` });
   await first.api.write('m v=2 1000000000\nm v=0 2000000000');
   const error = 'POST returned non 2xx status code 503: in maintenance';
-  const backlog = { topic: 'main:t:alert2', waiting: 2, 'oldest-event': 'db', failing: true, 'last-error': error };
+  const backlog = { topic: 'script:t', waiting: 2, 'oldest-event': 'db', failing: true, 'last-error': error };
   await expect.poll(() => first.api.get('/cluster/topics')).toMatchObject({ backlogs: [backlog] });
   const outside = (path: string) => fetch(new URL(path, first.api.url));
   expect(await (await outside('/health')).json()).toMatchObject({

@@ -151,18 +151,11 @@ test('firing lists what any member has, with the state that the window shows, an
     .poll(() => cells('firing'))
     .toEqual([
       [expect.stringMatching(/^Level/), 'For', 'Topic', 'ID', 'State', 'Message'],
-      [
-        'CRITICAL',
-        age,
-        'main:own:alert2',
-        'disk:c:/',
-        expect.stringMatching(/: refused until corrected$/),
-        'two lines',
-      ],
+      ['CRITICAL', age, 'script:own', 'disk:c:/', expect.stringMatching(/: refused until corrected$/), 'two lines'],
       ['CRITICAL', age, 't', 'disk:b:/', 'Delivered', any],
       ['CRITICAL', age, 't', 'disk:a:/', expect.stringMatching(/^Acknowledged by ada at /), any],
       [''],
-      [expect.stringMatching(/ of topic main:own:alert2: .*400/)],
+      [expect.stringMatching(/ of topic script:own: .*400/)],
       [''],
     ]);
   const idsOf = async (flags: string) =>

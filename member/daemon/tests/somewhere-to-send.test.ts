@@ -79,7 +79,7 @@ test('a failed service test counts for handlers with its settings, until a succe
     await api.post('/service-tests/slack', options);
     return refusing();
   };
-  const both = ['main:usual:alert2/slack-0', 't/named'];
+  const both = ['script:usual/slack-0', 't/named'];
 
   expect(await runTest(true, { channel: '#typo' })).toEqual([]);
   expect(await runTest(true)).toEqual(both);
@@ -113,6 +113,6 @@ test("lost alerts give the receiver's reason, and those of one receiver share a 
   expect(first.summary).toMatch(/deliver 1 alert \(status 404, channel_not_found\)$/);
   expect(first.detail).toContain('channel_not_found for s3cr3t');
   expect([first, second].flatMap((warning) => warning['explained-by'] ?? [])).toEqual([
-    { code: 'alerts-refused', name: 'main:a:alert2/slack-0' },
+    { code: 'alerts-refused', name: 'script:a/slack-0' },
   ]);
 });
