@@ -9,7 +9,7 @@ export interface ClusterMemberView {
   readonly rpc: string;
   readonly api: string;
   readonly roles: readonly string[];
-  /** The release that the listed member runs, such as `0.5.0`. */
+  /** The release that the listed member runs, such as `1.0.0`. */
   readonly release?: string | undefined;
   /** False until a newcomer has the topics' states, and while a member is being removed. */
   readonly 'may-own'?: boolean | undefined;

@@ -6,7 +6,7 @@ const ids = z.object({ tasks: z.array(z.string()).readonly(), templates: z.array
 export const sharedTasksView = z.object({
   /** Whether this member has `[cluster] share-tasks`. */
   enabled: z.boolean(),
-  /** Whether all members are new enough for it, too. */
+  /** The same as `enabled`, unless a member of 0.11.0 or earlier is still waiting for an older one. */
   active: z.boolean(),
   /** What this member has from the cluster's table. */
   shared: ids,

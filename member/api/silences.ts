@@ -48,6 +48,7 @@ export const silenceView = z.object({
   login: z.string().optional(),
 });
 
+/** `warnings` is always empty. The app of 0.11.0 refuses a list without it. */
 export const silenceList = z.object({ silences: z.array(silenceView), warnings: z.array(z.string()) });
 
 /** The response to a new silence also has the fields of `silenceView`. */

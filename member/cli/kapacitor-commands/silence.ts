@@ -5,7 +5,6 @@ import type { SilenceView } from '../../api/silences.ts';
 import { option } from '../../base/command-help.ts';
 import { personText } from '../../base/history-words.ts';
 import { ownOf } from '../../base/own-members.ts';
-import { onOneLine } from '../../base/terminal-text.ts';
 import { followSystemZone } from '../../shell/time/system-zone.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments } from '../client/failure.ts';
@@ -58,7 +57,6 @@ const actions: Readonly<Record<string, Action>> = {
     const width = fitted({ gap: 2 });
     const columns = { ID: width, Status: width, Matches: width, When: width, Author: width, Reason: width };
     out(table(columns, objectsOf(answer['silences']).map(rowOf)));
-    for (const warning of warningsOf(answer)) out(`Warning: ${onOneLine(warning)}\n`);
   },
 
   async end({ connection }, flags) {

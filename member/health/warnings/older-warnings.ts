@@ -35,7 +35,7 @@ const sentences: readonly (readonly [WarningCode, RegExp])[] = [
   ['join-secret-empty', /join-secret is/],
 ];
 
-/** The code of the warning that an older member has worded like this. Undefined if the words are unknown. */
+/** The code of the warning that such a release has worded like this. Undefined if the words are unknown. */
 export function codeOfSentence(text: string): WarningCode | undefined {
   return sentences.find(([, words]) => words.test(text))?.[0];
 }

@@ -82,7 +82,7 @@ function messageAbout({ event, level, timeNs }: Change, messages: readonly Chang
 }
 
 /**
- * Whether a message may be about the change without saying so. The history of 0.3.0 doesn't say what a message has reported.
+ * Whether a message may be about the change without saying so, as in the history of 0.3.0.
  * A change of the group's level always reports something.
  */
 function mayReport({ ms, level, previous, reported = [] }: Change, change: Change): boolean {

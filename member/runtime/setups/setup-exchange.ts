@@ -37,7 +37,7 @@ export interface LoginsSource {
   takeIn(endings: readonly Ending[], done: () => void): void;
 }
 
-/** A member that is new enough to be asked. */
+/** Another member, which may be asked. */
 export interface SetupPeer {
   readonly id: MemberId;
   readonly isAlive: boolean;

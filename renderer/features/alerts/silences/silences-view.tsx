@@ -10,7 +10,7 @@ import { readAgain } from '../../../shared/api/read-again.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useCanChange } from '../../../shared/app/lab-context.tsx';
-import { greyWhenStale, NoMatches, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { greyWhenStale, NoMatches, ReadAge } from '../../../shared/screen/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { counted, figure, zone } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -76,11 +76,6 @@ export default function SilencesView(): ReactElement {
           </>
         }
       />
-      {value?.warnings.map((warning) => (
-        <TroubleLine key={warning} isBad={false}>
-          {warning}
-        </TroubleLine>
-      ))}
       <div data-region="canvas" className="flex min-h-0 flex-1">
         <div className={isNarrow && open !== undefined ? 'hidden' : 'flex min-h-0 min-w-0 flex-1 flex-col'}>
           {value === null ? (

@@ -2,7 +2,6 @@ import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { hiddenText } from '../../../../member/api/hidden.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
-import { FakeApiError } from '../../../testing/fake-api.ts';
 import { aTask } from '../../../testing/fake-tasks.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
 // This view is lazy-loaded. Importing it here makes it open immediately.
@@ -27,10 +26,7 @@ test.each(['fields=modified', 'fields=health'])(
   },
 );
 
-test.each([
-  ['tells its receivers', true, 'Slack'],
-  ['is too old for that', false, 'Hidden'],
-])('shows where a hidden script sends, and its health, if the member %s', async (_name, knowsField, sendsTo) => {
+test('shows where a hidden script sends, and its health', async () => {
   const { host, pass } = await renderLab('topology', { screen: 'tasks' });
   const task = {
     ...aTask('door'),
@@ -39,12 +35,12 @@ test.each([
     receivers: [{ topic: 'ops', handler: 'chat', kind: 'slack' }],
   };
   host.options.api['GET /tasks'] = ({ query }) => {
-    if (!knowsField && query.getAll('fields').includes('receivers')) throw new FakeApiError(400, 'unsupported field');
-    return { tasks: [task] };
+    const { receivers: _receivers, ...plain } = task;
+    return { tasks: [query.getAll('fields').includes('receivers') ? task : plain] };
   };
   readAgain();
   await pass(1_000);
   await pass(1_000);
 
-  expect(screen.getByText('door').closest('[role=row]').textContent).toMatch(new RegExp(`No input lately.*${sendsTo}`));
+  expect(screen.getByText('door').closest('[role=row]').textContent).toMatch(/No input lately.*Slack/);
 });
