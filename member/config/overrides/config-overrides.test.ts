@@ -77,6 +77,22 @@ test('passwords in URLs and headers are hidden, and are kept if a client sends t
   });
 });
 
+test('a key in a URL is hidden too, and never follows the URL to another host', () => {
+  const url = 'https://teams/invoke?sv=1.0&sig=hush';
+  const { config, overrides } = plan('httppost/example', { set: { url } }).value;
+  const shown = sectionView(config, 'httppost')[0].options.url;
+  expect(shown).toBe('https://teams/invoke?sv=1.0&sig=[REDACTED]');
+
+  const state = { base, current: config, overrides };
+  expect(plan('httppost/example', { set: { url: shown } }, state).value.config.httppost[0].url).toBe(url);
+  expect(plan('httppost/example', { set: { url: shown.replace('teams', 'other') } }, state).ok).toBe(false);
+});
+
+test("VictorOps' routing key names a team, and is shown", () => {
+  const { config } = plan('victorops/', { set: { 'routing-key': 'team' } }).value;
+  expect(sectionView(config, 'victorops')[0].options['routing-key']).toBe('team');
+});
+
 test('the password in one of several URLs stays with its URL', () => {
   const urls = ['http://a:1@one:8086', 'http://a:2@two:8086'];
   const first = plan('influxdb/default', { set: { urls } });
