@@ -1,21 +1,13 @@
-/** What the commands say of a member without logins on another computer. A proxy's header makes them count as one. */
-import { once } from 'node:events';
-import { createServer, request } from 'node:http';
-import type { AddressInfo } from 'node:net';
+/** What the commands say of a member without logins on another computer. */
 import { expect } from '@playwright/test';
 import { test } from './fixtures/deployment.ts';
+import { forwardingProxy } from './fixtures/forwarding-proxy.ts';
 
 test('status, plan and apply name the remedies, and never call the member down', async ({ deployment }) => {
   const [member] = await deployment.members(1, false);
-  const proxy = createServer((asked, answer) => {
-    const headers = { ...asked.headers, 'x-forwarded-for': '192.0.2.7' };
-    const passed = request(`${member.api}${asked.url}`, { method: asked.method, headers }, (reply) =>
-      reply.pipe(answer.writeHead(reply.statusCode, reply.headers)),
-    );
-    asked.pipe(passed);
-  });
-  await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  const url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  const proxy = await forwardingProxy(member.api);
+  const { url } = proxy;
+  proxy.nameCaller();
   deployment.files({ 'tasks/cpu.tick': 'dbrp "d"."r"\nstream|from().measurement(\'cpu\')|log()\n' });
 
   const commands = [
@@ -33,7 +25,6 @@ test('status, plan and apply name the remedies, and never call the member down',
     }
     expect((await deployment.run(['status', url, '--check'])).code).toBe(3);
   } finally {
-    proxy.closeAllConnections();
     proxy.close();
   }
 });

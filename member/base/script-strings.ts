@@ -39,7 +39,7 @@ export function usesIn(script: string): ScriptUses {
   const pending: (readonly [Token, Use])[] = [];
 
   for (const [index, { text }] of tokens.entries()) {
-    const [name, sign] = [tokens[index + 1], tokens[index + 2]];
+    const [name, sign] = tokens.slice(index + 1, index + 3);
     if (name === undefined) break;
 
     if (text === 'var' && sign?.text === '=') {

@@ -321,10 +321,9 @@ async function serve(
   if (found.route !== undefined && isRecorded(found.route)) record.setAction(`${method} ${found.path}`);
   const { host, origin, 'sec-fetch-site': site } = request.headers;
   const isOutsider = options.refusalForOthers !== undefined && (await isOutside(request, options.ownerGate));
-  const refused =
-    isOutsider && found.route?.isForEverybody !== true
-      ? options.refusalForOthers
-      : refusal(options.origins, { path, host, origin, site: typeof site === 'string' ? site : undefined });
+  const isShutOut = isOutsider && found.route?.isForEverybody !== true;
+  const arrival = { path, host, origin, site: typeof site === 'string' ? site : undefined };
+  const refused = isShutOut ? options.refusalForOthers : refusal(options.origins, arrival);
   if (refused !== undefined) {
     request.resume();
     return send(response, [...headers, 'X-Kapacitor-Version', options.version], failure(403, refused));

@@ -24,6 +24,7 @@ export function ClusterMenu(): ReactElement {
 
 function ConnectionMenu({ settings }: { readonly settings: ConnectionSettings }): ReactElement {
   const answeringCount = useAnswering().length;
+  const protectedCount = useHost(({ members }) => members.filter(({ isProtected }) => isProtected).length);
   const memberCount = useMemberNames().length;
 
   // After a change, the list has the new settings before the connection has restarted with them.
@@ -32,7 +33,9 @@ function ConnectionMenu({ settings }: { readonly settings: ConnectionSettings })
   const groups = connectionMenu(useTabs(), wanted);
 
   const isInEffect = wanted.isReadOnly === settings.isReadOnly && wanted.isProduction === settings.isProduction;
-  const note = isInEffect ? `${answeringCount} of ${memberCount} responding` : 'Settings not in effect yet';
+  const note = isInEffect
+    ? `${answeringCount + protectedCount} of ${memberCount} responding`
+    : 'Settings not in effect yet';
 
   return <MenuButton kind="Connection" name={settings.name} note={note} groups={groups} />;
 }
