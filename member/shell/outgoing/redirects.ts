@@ -51,7 +51,7 @@ function redirected(request: OutgoingRequest, to: URL): OutgoingRequest {
   }
   const headers = Object.fromEntries(
     Object.entries(request.headers).filter(
-      ([name, value]) => !isSecret(name, String(value), 'request') && name.toLowerCase() !== 'host',
+      ([name, value]) => !isSecret(name, value, 'request') && name.toLowerCase() !== 'host',
     ),
   );
   const { cert: _cert, key: _key, ...tls } = request.tls ?? { isInsecure: false };
