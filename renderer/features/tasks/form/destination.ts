@@ -122,7 +122,10 @@ export function foreignCredentials(destination: Destination, saved: HandlerSpec 
   const isOtherHost = replacesEndpoint(destination, saved) || originOf(url) !== originOf(saved?.options?.['url']);
   if (!isOtherHost || !isObject(headers)) return [];
 
-  return Object.keys(headers).filter((name) => isSecret(name, String(headers[name]), 'request'));
+  const secrets = Object.entries(headers).filter(
+    ([name, value]) => typeof value === 'string' && isSecret(name, value, 'request'),
+  );
+  return secrets.map(([name]) => name);
 }
 
 /** Credentials stay with their host, unless the user keeps them for this one. */
