@@ -35,7 +35,7 @@ export function MemberCard({ size, menu }: { readonly size: Size; readonly menu:
   const drag = useFaultDrag(model, (x, y) => pageToMap(stage.current, mapSize, x, y));
   const isGossipShown = useSession((state) => state.isGossipShown);
 
-  const upCount = members.filter((member) => shownStatus(member) === 'alive').length;
+  const upCount = members.filter((member) => shownStatus(member) === 'alive' || member.isProtected).length;
 
   // `alive` is what gossip says. Originals don't gossip, and a member that the app can't reach may be alive too.
   const areOriginals = useAreOriginals();
