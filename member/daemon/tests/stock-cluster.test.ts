@@ -38,9 +38,14 @@ async function startStock(host: Host, influxUrl: string): Promise<void> {
 async function defineRule(host: Host, receiverUrl: string): Promise<void> {
   const file = `${host.config}.tick`;
   const alert = `alert().id('{{ index .Tags "host" }}').crit(lambda: "used" > 90).stateChangesOnly()`;
-  writeFileSync(file, `stream|from().measurement('mem').groupBy('host')|${alert}.post('${receiverUrl}')`);
+  writeFileSync(file, `stream|from().groupBy('host')|${alert}.post('${receiverUrl}')`);
   await host.run(`kapacitor define mem -tick ${file} -dbrp telegraf.autogen`);
   await host.run('kapacitor enable mem');
+}
+
+async function haveReceived(hosts: readonly Host[], measurement: string): Promise<boolean> {
+  const statistics = await Promise.all(hosts.map(({ api }) => api.text('/debug/vars')));
+  return statistics.every((text) => text.includes(`"${measurement}"`));
 }
 
 test.runIf(canMakeHosts && hasInfluxd)(
@@ -61,26 +66,33 @@ test.runIf(canMakeHosts && hasInfluxd)(
     await Promise.all(hosts.map((host) => defineRule(host, url)));
 
     const ready = async (host: Host): Promise<void> => {
-      await until(async () => (await host.api.ask('GET', '/ready')).status === 200, Boolean, patienceMs);
+      const readiness = async () => (await fetch(new URL('/ready', host.api.url))).json();
+      await until(readiness, ({ status }) => status === 'pass', patienceMs);
     };
-    const incident = async (id: string): Promise<void> => {
-      for (const [level, used] of [
-        ['CRITICAL', 99],
-        ['OK', 10],
-      ]) {
-        const report = () => influxd.write('telegraf', `mem,host=${id} used=${used}`);
-        await until(report, () => pages.includes(`${id} ${level}`), patienceMs);
+    // InfluxDB can swap writes that are under way together. So each point has its own measurement, and is waited for.
+    const incident = async (id: string, running: readonly Host[]): Promise<void> => {
+      for (const [level, used] of Object.entries({ CRITICAL: 99, OK: 10 })) {
+        await influxd.write('telegraf', `${id}-${level},host=${id} used=${used}`);
+        await until(() => haveReceived(running, `${id}-${level}`), Boolean, patienceMs);
+        await until(() => pages.includes(`${id} ${level}`), Boolean, patienceMs);
       }
     };
+    const probe = async (): Promise<boolean> => {
+      await influxd.write('telegraf', 'probe,host=probe used=0');
+      return haveReceived(hosts, 'probe');
+    };
+
+    await until(probe, Boolean, patienceMs);
     await Promise.all(hosts.map(ready));
-    await incident('all-up');
+    await incident('all-up', hosts);
     for (const host of hosts) {
       await host.end('SIGTERM');
-      await incident(`without-${host.name}`);
+      const others = hosts.filter((other) => other !== host);
+      await incident(`without-${host.name}`, others);
       await start(host);
       await ready(host);
     }
-    await incident('all-back');
+    await incident('all-back', hosts);
 
     const ids = ['all-up', ...hosts.map(({ name }) => `without-${name}`), 'all-back'];
     expect(pages).toEqual(ids.flatMap((id) => [`${id} CRITICAL`, `${id} OK`]));

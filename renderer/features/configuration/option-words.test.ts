@@ -13,7 +13,7 @@ test('the allowed values come from the checks of the member', () => {
   ).toEqual([
     'a whole number, 0 or more',
     'a duration such as "10s" or "1m30s", longer than 0s',
-    'one of "cluster", "server"',
+    'one of "auto", "cluster", "server"',
     'true or false',
   ]);
 });
