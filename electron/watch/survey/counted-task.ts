@@ -61,7 +61,7 @@ export class CountedHistory {
 
     const isFirst = this.#last === null && this.#runs === 1;
     this.#last = now;
-    const counters = this.#toTaskCounters(task, nodes, script, ageMs);
+    const counters = this.#toTaskCounters(nodes, script, ageMs);
     if (isFirst) this.history.adopt(counters, ageMs);
     else this.history.sample(counters, elapsedMs);
 
@@ -97,7 +97,7 @@ export class CountedHistory {
       this.#groups = { from: groups, to: groups, rises: 0, firstMs: nowMs, lastMs: nowMs };
   }
 
-  #toTaskCounters(task: CountedTask, nodes: NodeStats, script: Script | undefined, ageMs: number): TaskCounters {
+  #toTaskCounters(nodes: NodeStats, script: Script | undefined, ageMs: number): TaskCounters {
     // An original goes on running the old script until somebody reloads the task.
     const runsScript = script?.outline?.nodes.every(({ name }) => nodes.has(name)) === true;
     const outline = runsScript ? script.outline : null;

@@ -207,7 +207,7 @@ const foreignSyntax = [
 
 /** All lines play at once. Two for the same field are fine only if one has a gap while the other has values. */
 function writtenTwice(all: readonly Series[]): readonly SeriesProblem[] {
-  const [earlier, found] = [new Map<string, Series>(), new Map<number>()];
+  const [earlier, found] = [new Map<string, Series>(), new Map<number, SeriesProblem>()];
   for (const series of all) {
     const key = splitAt(series.key, ',').toSorted().join();
     for (const field of series.fields) {

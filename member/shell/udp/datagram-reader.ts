@@ -28,7 +28,7 @@ export interface DatagramReader {
   readonly port: number;
   /** How many packets have found no room to wait. Those that the system has dropped are not among them. */
   dropped(): number;
-  close(): Promise<void>;
+  readonly close: () => Promise<void>;
 }
 
 type Bound = { readonly port: number } | { readonly message: string; readonly code: string };

@@ -41,7 +41,7 @@ export interface UdpListenerOptions {
 
 export interface PointListener {
   readonly port: number;
-  close(): Promise<void>;
+  readonly close: () => Promise<void>;
 }
 
 /** Parses complete lines and passes their points to the tasks. Logs an error if some are invalid. */
