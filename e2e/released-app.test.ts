@@ -73,6 +73,18 @@ describe('files from 5304132d', () => {
     expect([...copied, ...unrelated].map(({ id }) => id)).toContain('cpu_high');
   });
 
+  test('a connection and the record of a copy open without the fields that their first builds lacked', async () => {
+    for (const [name, field] of [
+      ['connections.json', 'notifies'],
+      ['lab/copied-from.json', 'logins'],
+    ]) {
+      const without = (key, value) => (key === field ? undefined : value);
+      writeFileSync(at(name), JSON.stringify(JSON.parse(textOf(name)), without));
+    }
+    expect((await connections()).all).toMatchObject([{ notifies: false }]);
+    expect(valueOf(await readCopy(at('lab'), 'prod')).logins).toEqual([]);
+  });
+
   test('the film, the profile, the scenario and the script test', async () => {
     const { film } = valueOf(await openFilm(new Blob([readFileSync(at('sample.kapfilm'))])));
     expect(film.worldAt(film.to ?? 0).host?.marks).toMatchObject([{ name: 'before the upgrade' }]);
