@@ -147,7 +147,8 @@ test('says why a host was not paged, and sends a refused alert again', async ({ 
 });
 
 test('sends again through the member that was refused, and records who did what', async ({ fresh, start, pager }) => {
-  const [estate, { page }] = await Promise.all([start(size), fresh()]);
+  const environment = { KAPACITOR_ALERT_SHARE_SCRIPT_HANDLERS: 'false' };
+  const [estate, { page }] = await Promise.all([start({ ...size, environment }), fresh()]);
   const [first] = estate.members;
   for (const [index, member] of estate.members.entries()) {
     const script = `stream|from().measurement('door')|alert().id('door').crit(lambda: TRUE).post('${pager.url}/${index}')`;

@@ -61,7 +61,7 @@ async function scriptsOf(id: string) {
 const everywhere = (id: string, text: string | null) =>
   expect.poll(() => scriptsOf(id), { intervals: [25] }).toEqual([text, text, text]);
 
-async function expectAlertFromAll(name: string) {
+async function expectAlertFromAll(name: string, task = 'room') {
   const inbox = await inboxOf(home);
   await write(apis, `room,name=${name} celsius=35 ${Date.now()}000000`);
   const senders = async () => {
@@ -73,7 +73,8 @@ async function expectAlertFromAll(name: string) {
   };
   await expect.poll(senders).toBe(1);
   for (const api of apis) {
-    const event = async () => (await fetch(`${api}/kapacitor/v1/alerts/topics/main:room:alert2/events/${name}`)).json();
+    const event = async () =>
+      (await fetch(`${api}/kapacitor/v1/alerts/topics/main:${task}:alert2/events/${name}`)).json();
     await expect.poll(event).toMatchObject({ state: { level: 'CRITICAL' } });
   }
 }
@@ -185,7 +186,7 @@ test('switching branches replaces the tasks', async () => {
   git('switch', 'templates');
   await everywhere('room', null);
   await expect(file('tasks/cellar.yaml, same on 3 members')).toBeVisible();
-  await expectAlertFromAll('cellar');
+  await expectAlertFromAll('cellar', 'cellar');
   git('switch', 'main');
   await everywhere('cellar', null);
   await everywhere('room', script('50.0'));

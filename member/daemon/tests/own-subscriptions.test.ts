@@ -24,7 +24,7 @@ async function listed(influxd: InfluxdProcess): Promise<readonly string[]> {
 const ownOf = ({ member }: Started): string => `kapacitor-${member.listening.memberId} http://${member.listening.api}`;
 
 async function sharedOf({ api, member }: Started): Promise<string> {
-  const { cluster_id: clusterId } = await api.get('/debug/vars');
+  const { cluster_id: clusterId } = await api.get<{ cluster_id: string }>('/debug/vars');
   return `kapacitor-${clusterId} http://${member.listening.api}`;
 }
 

@@ -14,10 +14,11 @@ const patienceMs = 90_000;
 
 async function startReceiver(address: string) {
   const pages: string[] = [];
-  const server = createServer(async (request, response) => {
-    const { id, level } = await json(request);
-    pages.push(`${id} ${level}`);
-    response.end();
+  const server = createServer((request, response) => {
+    void json(request).then(({ id, level }) => {
+      pages.push(`${id} ${level}`);
+      response.end();
+    });
   });
   await once(server.listen(0, address), 'listening');
   onTestFinished(() => void server.close());
