@@ -87,3 +87,43 @@ test("judges each of a handler's headers by itself", () => {
   const headers = { 'X-JWT': 'hush', 'X-Team': 'db', 'X-Pager': '9f86d081884c7d659a2feaa0c55ad015' };
   expect(valueWithoutSecrets('headers', headers)).toEqual({ 'X-JWT': 'removed', 'X-Team': 'db', 'X-Pager': 'removed' });
 });
+
+test.for([
+  '|eval(lambda: "a", lambda: "b").as(\'pass\', \'fail\')',
+  "|last('Http5xxResponsesPer5Min').as('ifHCInUcastPktsPerSec')",
+  ".groupBy('cookie', 'host')",
+  "|default().tag('jwt', 'none')",
+  "|query('SELECT v FROM d.r.m WHERE pass=false')",
+  `.where(lambda: ("server" == 'https://shop/status?session=new'))`,
+  "|alert().message('See https://wiki/x/AbC3dE and https://grafana/d/a?b=c&var-key=cpu')",
+  "|alert().exec('/bin/notify', '--keyfile', '/etc/k.pem', '--auth-mode', 'none')",
+  '|last(pass)|mean(field)',
+])('leaves what a rule computes or says alone: %s', (call) => {
+  const variables = call.includes('(pass)') ? "var pass = 'tests_passed'\nvar field = 'Http5xxResponsesPer5Min'\n" : '';
+  const script = `${variables}stream|from()${call}|alert().post('http://pager').header('X-Auth', 'hush')`;
+  expect(scriptWithoutSecrets(script)).toBe(script.replace('hush', 'removed'));
+});
+
+test.for([
+  `stream|from().where(lambda: "server" == 'https://shop/?token=hush')`,
+  `var pass = 'hush'\n${post}.message(pass).header('X-Team', pass)`,
+  `stream|from().where(lambda: ("a" > 1|alert().pagerDuty2().routingKey('hush')`,
+  `${post}.exec('curl', '-H', 'Api-Key: hush')`,
+  `${post}.exec('curl', '-H', 'PRIVATE-TOKEN: hush', '-H', 'Content-Type: text/plain')`,
+  `${post}.exec('sh', '-c', 'notify --token hush --level high')`,
+])('still removes the key from %j', (script) => {
+  expect(scriptWithoutSecrets(script)).toBe(script.replace('hush', 'removed'));
+});
+
+test("removes a login and all cookies from a program's arguments", () => {
+  const args = ['-u', 'bob:hush', '-H', 'Cookie: a=b; sid=hush', '-u', 'root'];
+  expect(valueWithoutSecrets('args', args)).toEqual(['-u', 'removed', '-H', 'Cookie: removed', '-u', 'root']);
+});
+
+test("keeps a task's value for a variable that only names a field", () => {
+  const clean = variableCleaner('var pass string\nvar field string\nstream|from()|last(pass).as(field)');
+  expect([clean('pass', 'passed'), clean('field', 'Http5xxResponsesPer5Min')]).toEqual([
+    'passed',
+    'Http5xxResponsesPer5Min',
+  ]);
+});

@@ -1,6 +1,6 @@
 /** Replaces the secrets in scripts, variables, options and texts. `secret.ts` decides what is one. */
 import { argumentUse, usesIn, type Use } from './script-strings.ts';
-import { secretsInScript, secretsInText, type SecretSpan } from './secret-spans.ts';
+import { isSecretInData, secretsInScript, secretsInText, type SecretSpan } from './secret-spans.ts';
 import { whySecret, type Place } from './secret.ts';
 import { isObject } from './shape.ts';
 
@@ -50,11 +50,19 @@ export function objectWithoutSecrets(
 
 /** Returns a function that cleans a task's value for a variable. What the script uses the variable for counts too. */
 export function variableCleaner(script: string): (name: string, value: unknown, replace?: Replace) => unknown {
-  const { variables } = usesIn(script);
+  const { variables, dataVariables } = usesIn(script);
   return (name, value, replace = withPlaceholder) => {
+    if (dataVariables.has(name)) return dataWithoutSecrets(name, value, replace);
+
     const uses: Uses = [{ name, place: 'definition' }, ...(variables.get(name) ?? [])];
     return usedWithoutSecrets(uses, value, replace);
   };
+}
+
+function dataWithoutSecrets(name: string, value: unknown, replace: Replace): unknown {
+  if (Array.isArray(value)) return value.map((item) => dataWithoutSecrets(name, item, replace));
+  if (typeof value !== 'string') return value;
+  return replaced(value, secretsInText(value).filter(isSecretInData), replace, name);
 }
 
 /** The first has the value's own name. */

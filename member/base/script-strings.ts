@@ -20,6 +20,10 @@ export interface ScriptUses {
   readonly strings: readonly UsedString[];
   /** By the variable's name. A task may give it a value. */
   readonly variables: ReadonlyMap<string, readonly Use[]>;
+  /** The variables that only calls for data use. */
+  readonly dataVariables: ReadonlySet<string>;
+  /** Whether the offset is in a call for data, or in a string that only such calls use. */
+  readonly isData: (offset: number) => boolean;
 }
 
 interface Token {
@@ -51,14 +55,51 @@ export function usesIn(script: string): ScriptUses {
     }
   }
 
-  return followed(pending, declared);
+  const data = dataIn(tokens, declared);
+  const ranges = [...data.tokens].filter(isString);
+  const inData = new Uint8Array(ranges.length === 0 ? 0 : script.length);
+  for (const { offset, text } of ranges) inData.fill(1, offset, offset + text.length);
+
+  const others = pending.filter(([token]) => !data.tokens.has(token));
+  return { ...followed(others, declared), dataVariables: data.variables, isData: (offset) => inData[offset] === 1 };
+}
+
+/**
+ * The properties whose arguments name fields and tags, select points, or are read by people. A mask there would change
+ * what the rule finds. So it would in the arguments of every node that calls nobody.
+ */
+const dataProperty =
+  /^(?:as|database|details|exclude|fields?|groupBy|keep|measurement|message|on|tags?|where|(?:crit|info|warn)(?:Reset)?)$/;
+const callingNode = /^(?:httpPost|queryFlux)$/;
+
+function dataIn(tokens: readonly Token[], declared: Declarations) {
+  const inCalls = new Set<Token>();
+  let depth = 0;
+
+  for (const [index, token] of tokens.entries()) {
+    const [sign = '', name = ''] = [tokens[index - 2]?.text, tokens[index - 1]?.text];
+    if (depth > 0) inCalls.add(token);
+
+    const isCall = sign === '|' ? !callingNode.test(name) : sign === '.' && dataProperty.test(name);
+    if (token.text === '(' && (depth > 0 || isCall)) depth++;
+    else if (token.text === ')' && depth > 0) depth--;
+    // A bracket that is never closed must not hide the handlers after it.
+    else if (token.text === '|' || (token.text === '.' && tokens[index + 2]?.text === '(')) depth = 0;
+  }
+
+  const variables = new Set(Array.from(inCalls, ({ text }) => text));
+  for (const [index, token] of tokens.entries())
+    if (!inCalls.has(token) && tokens[index - 1]?.text !== 'var') variables.delete(token.text);
+
+  const values = [...variables].flatMap((name) => declared.get(name) ?? []);
+  return { tokens: new Set([...inCalls, ...values]), variables };
 }
 
 /** A variable that is used for more things than this is no key. */
 const mostUses = 16;
 
 /** Passes each use of a variable on to what the variable is made of. */
-function followed(pending: (readonly [Token, Use])[], declared: Declarations): ScriptUses {
+function followed(pending: (readonly [Token, Use])[], declared: Declarations) {
   const strings: UsedString[] = [];
   const variables = new Map<string, Use[]>();
 
@@ -95,6 +136,10 @@ function argumentUses(property: string, sums: readonly Sum[], declared: Declarat
 /** A program's argument has the name of the flag before it, unless it is a flag itself. */
 export function argumentUse(previous: unknown, argument: unknown): Use {
   const isFlag = (word: unknown): word is string => typeof word === 'string' && /^--?[A-Za-z][\w-]*$/.test(word);
+  const isLogin =
+    (previous === '-u' || previous === '--user') && typeof argument === 'string' && argument.includes(':');
+  if (isLogin) return { name: 'a password', place: 'request' };
+
   return { name: isFlag(previous) && !isFlag(argument) ? previous : 'an argument', place: 'request' };
 }
 

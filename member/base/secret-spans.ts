@@ -1,6 +1,6 @@
 /** Finds where a text has secrets. It knows how texts write names and values, and `secret.ts` decides about each. */
 import { usesIn } from './script-strings.ts';
-import { shortestKeyInPath, whySecret, type Place } from './secret.ts';
+import { namesOnlySecrets, shortestKeyInPath, whySecret, type Place } from './secret.ts';
 
 export interface SecretSpan {
   readonly from: number;
@@ -24,8 +24,16 @@ export function secretsInText(text: string): readonly SecretSpan[] {
 
 /** The same for a TICKscript. */
 export function secretsInScript(script: string): readonly SecretSpan[] {
-  const used = usesIn(script).strings.flatMap(({ name, text, from, place }) => judged(name, text, from, place, 'name'));
-  return inOrder([...used, ...pairs(script, scriptPair, 'name'), ...commonSpans(script)]);
+  const { strings, isData } = usesIn(script);
+  const used = strings.flatMap(({ name, text, from, place }) => judged(name, text, from, place, 'name'));
+  const paired = pairs(script, scriptPair, 'name').filter(({ from }) => !isData(from));
+  const within = commonSpans(script).filter((span) => !isData(span.from) || isSecretInData(span));
+  return inOrder([...used, ...paired, ...within]);
+}
+
+/** In a filter, a query or a message, a weak sign is not enough. */
+export function isSecretInData({ by, name, text }: Omit<SecretSpan, 'from'>): boolean {
+  return by === 'login' || text.length >= shortestKeyInPath || namesOnlySecrets(name);
 }
 
 /** Drops each span that begins within an earlier or a longer one. */
@@ -42,7 +50,8 @@ export function inOrder(spans: readonly SecretSpan[]): readonly SecretSpan[] {
 }
 
 function commonSpans(text: string): readonly SecretSpan[] {
-  return [...assignments(text), ...headerLines(text), ...pairs(text, jsonPair, 'assignment'), ...urlParts(text)];
+  const paired = [jsonPair, flagPair, cookieLine].flatMap((pattern) => pairs(text, pattern, 'assignment'));
+  return [...assignments(text), ...headerLines(text), ...paired, ...urlParts(text)];
 }
 
 function judged(name: string, text: string, from: number, place: Place, named: SecretSpan['by']): SecretSpan[] {
@@ -56,6 +65,10 @@ const jsonPair =
 /** `password = "…"`, as in TOML and logs, and `password: "…"`, as in YAML. */
 const tomlPair =
   /(?<![\w-])([\w-]+)(?:"? *= *|: +)(?:"(?=((?:\\.|[^"{\\\n])+)")|'(?=([^'{\n]+)'[^\S\n]*(?:[\n,}#]|$)))/dg;
+/** `--token …` in a command for a shell. */
+const flagPair = /(?<![\w-])(--[\w-]+) +(?=([^\s'"\\{$-][^\s'"\\]*))/dg;
+/** Each of a header's cookies may be the key. */
+const cookieLine = /(?<=^|['"])(cookie): *(?=([^\s'"\\{][^\n'"\\]*))/dgi;
 /** `.token('…')`, `.header('Authorization', '…')` and `var token = '…'`, also in a comment. */
 const scriptPair =
   /(?:(?<![\w-])([\w-]+)(?:'\s*,|\()|\bvar\s+(\w+)\s*=)\s*'(?:''(?=([^]*?)''')|(?=((?:\\'|[^'])+)'))/dg;
@@ -107,7 +120,7 @@ function hasUserAround(text: string, offset: number): boolean {
 
 /** A header as `curl -H` takes it. Its scheme, such as `Bearer`, is no secret. */
 const headerLine =
-  /(?<![\w-])(?:([\w-]*authorization): *\w+ +|(x-[\w-]+|cookie|authorization): *(?:(?:Bearer|Basic|Token) +)?)([^\s'"&\\{][^\s'"&\\]*)/gi;
+  /(?<![\w-])(?:([\w-]*authorization): *\w+ +|(x-[\w-]+|(?<=^|['"])\w+-[\w-]+|cookie|authorization): *(?:(?:Bearer|Basic|Token) +)?)([^\s'"&\\{][^\s'"&\\]*)/gi;
 
 function headerLines(text: string): readonly SecretSpan[] {
   return [...text.matchAll(headerLine)].flatMap((match) => {

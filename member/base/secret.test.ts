@@ -26,6 +26,7 @@ test.for([
 
 test.for([
   ['X-Pager', key],
+  ['X-Project-Key', key],
   ['X-Pager', hex],
   ['X-Pager', uuid],
   ['X-Upstream', 'Bearer abc.def.ghi'],

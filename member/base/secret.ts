@@ -24,7 +24,9 @@ export function whySecret(name: string, value: string, place: Place): 'name' | '
   const words = wordsOf(name);
   if (secretName.test(words)) return 'name';
 
-  const hasHint = hint.test(words) && !otherKey.test(words);
+  if (place === 'request' && otherKey.test(words)) return isLongKey(value, false) ? 'look' : null;
+
+  const hasHint = hint.test(words) && !otherKey.test(words) && !aboutKey.test(words);
   if (hasHint && place === 'request') return value.startsWith('{{') ? null : 'name';
   if (hasHint || code.test(words)) {
     const isShortHash = /^[\da-f]+$/.test(value);
@@ -32,6 +34,11 @@ export function whySecret(name: string, value: string, place: Place): 'name' | '
   }
 
   return !identifier.test(words) && isLongKey(value, place === 'request') ? 'look' : null;
+}
+
+/** Whether the name is a secret's even among a rule's fields and tags, where `pass` and `cookie` are ordinary words. */
+export function namesOnlySecrets(name: string): boolean {
+  return onlySecretName.test(wordsOf(name));
 }
 
 /** `routingKey`, `ROUTING_KEY` and `--routing-key` all end in `routing-key`. The patterns below read this form. */
@@ -44,11 +51,13 @@ function wordsOf(name: string): string {
 
 const anyOf = (...patterns: RegExp[]): RegExp => new RegExp(patterns.map(({ source }) => source).join('|'));
 
-const secretName = anyOf(
-  /(?:authorization|cookie|credentials?|jwt|pass(?:word|wd|phrase)|secret|token)$/,
+const onlySecretName = anyOf(
+  /(?:authorization|credentials?|pass(?:word|wd|phrase)|secret|token)$/,
   /(?:access|api|routing|secret|service|subscription|user)-?key$/,
-  /(?:^|-)(?:pass|pwd)$/,
 );
+const secretName = anyOf(onlySecretName, /(?:cookie|jwt)$/, /(?:^|-)(?:pass|pwd)$/);
+/** Such as `--keyfile` and `auth-mode`, which say where a key is, or how it is used. */
+const aboutKey = /(?:dir|file|method|mode|path|scheme|type)$/;
 /** Names such as `X-Auth-User` and `sig`. In a definition, `key` and `session` often name a tag. */
 const hint = anyOf(
   /cookie|credential|hmac|jwt|secret|session|signature|token|(?:^|-)sig(?:-|$)/,

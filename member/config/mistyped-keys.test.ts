@@ -10,6 +10,8 @@ test.for([
   ['[http]\nauth_enabled = true', '"auth_enabled" in [http]; did you mean "auth-enabled"?'],
   ['[http]\nauthEnable = true', '"authEnable" in [http]; did you mean "auth-enabled"?'],
   ['[http]\nauth = true', '"auth" in [http]; did you mean "auth-enabled"?'],
+  ['[http]\nenable-auth = true', '"enable-auth" in [http]; did you mean "auth-enabled"?'],
+  ['[http]\ntls-enabled = true', '"tls-enabled" in [http]; did you mean "https-enabled"?'],
   ['[http]\nhttps-cert = "a.pem"', '"https-cert" in [http]; did you mean "https-certificate"?'],
   ['[http]\nallow_without_login = true', '"allow_without_login" in [http]; did you mean "allow-without-login"?'],
   ['[rpc]\njoin_secret = "s"', '"join_secret" in [rpc]; did you mean "join-secret"?'],

@@ -64,11 +64,22 @@ function misplaced(key: string): Option | undefined {
   return namesakes.length === 1 && namesakes[0]?.key.includes('-') ? namesakes[0] : undefined;
 }
 
+/** What other programs call the switches of `[http]`. */
+function otherWordsFor(key: string, siblings: readonly Option[]): Option | undefined {
+  const subject = /^(?:enabled?|require|use)?(auth|authentication|login|https|ssl|tls)(?:enabled?|required)?$/;
+  const word = subject.exec(lettersOf(key))?.[1];
+  if (word === undefined) return undefined;
+
+  const meant = ['https', 'ssl', 'tls'].includes(word) ? 'https-enabled' : 'auth-enabled';
+  return siblings.find((option) => option.key === meant);
+}
+
 function mistakeIn(section: string, key: string): readonly string[] {
   const siblings = options.filter((option) => option.section === section);
   if (siblings.some((option) => option.key === key)) return [];
 
-  const meant = closest(key, siblings, (option) => option.key) ?? abbreviated(key, siblings) ?? misplaced(key);
+  const near = otherWordsFor(key, siblings) ?? closest(key, siblings, (option) => option.key);
+  const meant = near ?? abbreviated(key, siblings) ?? misplaced(key);
   if (meant?.isProtective !== true) return [];
 
   const place = section === '' ? '' : ` in ${heading(section)}`;

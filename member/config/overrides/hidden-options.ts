@@ -41,7 +41,8 @@ export function fillHidden(
     if (isWireObject(value))
       return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, fill(member, partOf(known, key))]));
 
-    if (typeof value !== 'string' || !value.includes(mask)) return value;
+    // A client that parses a URL escapes the mask's brackets.
+    if (typeof value !== 'string' || ![mask, encodeURIComponent(mask)].some((one) => value.includes(one))) return value;
     if (typeof known.real === 'string' && (value === mask || value === known.shown)) return known.real;
     isComplete = false;
     return value;
