@@ -1,6 +1,6 @@
 /** `kapacitor-lab align`: makes a lab's member like another one. `align-cluster.ts` does that for a remote cluster. */
 import { isUnavailable } from '../../member/api/client.ts';
-import { getSharedTasks } from '../../member/api/routes/cluster.ts';
+import { getComparison, getSharedTasks } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { onOneLine } from '../../member/base/terminal-text.ts';
 import { itemName } from '../contract/alignment.ts';
@@ -82,8 +82,23 @@ async function alignInLab(
   }
 
   if (items.some(({ kind }) => kind !== 'option')) await printSharing(client, member, output);
-  if (items.length === 0) output.text(`${member} already matches ${like}`);
+  const compared = await labReader(client)(member, getComparison);
+  const uncopied = compared.ok ? uncopiedServices(compared.value.comparison?.differences ?? [], items) : [];
+  for (const difference of uncopied)
+    output.trouble(`${difference}. Keys that were saved through the API can't be copied, so save them on each member`);
+  if (!compared.ok) output.trouble(`it is unknown whether the services' keys match: ${compared.error.message}`);
+
+  if (items.length + uncopied.length === 0) output.text(`${member} already matches ${like}`);
   return items.some(({ error }) => error !== null) ? 1 : 0;
+}
+
+/** The members compare digests, so they know of differences in options that their API doesn't show. */
+export function uncopiedServices(differences: readonly string[], copied: readonly { id: string }[]): readonly string[] {
+  return differences.flatMap((difference) => {
+    const [summary, keys] = /^owners differ in \S+ (?:"[^"]*" )?([^:]+)(?=: )/.exec(difference) ?? [];
+    const isLeft = (key: string): boolean => !copied.some(({ id }) => id.endsWith(`.${key}`));
+    return summary !== undefined && keys?.split(', ').some(isLeft) === true ? [summary] : [];
+  });
 }
 
 /** Says so if the member's changed tasks have reached the other members too, or if that is unknown. */
