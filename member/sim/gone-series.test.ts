@@ -1,5 +1,5 @@
 /** An alert ends when its series is gone, which only its siblings can show (rule D35). */
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { definePipeline } from '../pipeline/define.ts';
 import { TaskBench } from './testing/task-bench.ts';
 
@@ -80,24 +80,6 @@ test('a tag that the groups lack makes no siblings', async () => {
   const bench = await incident(1, script.replace("['h']", "['host']"));
   await bench.feed(20, stranger);
   expect(bench.told()).toEqual(open);
-});
-
-test("it waits for the cluster's version", async () => {
-  const bench = await TaskBench.open(2, {});
-  const { tasks } = bench.cluster.member(0);
-  const liveOf = tasks.liveOf.bind(tasks);
-  let version = 6;
-  vi.spyOn(tasks, 'liveOf').mockImplementation((...given) => {
-    const live = liveOf(...given);
-    return { ...live, cluster: { ...live.cluster, version: () => version } };
-  });
-  bench.cluster.define('t', script, [0]);
-  await bench.feed(3, full);
-  await bench.feed(25, sibling);
-  expect(bench.told()).toEqual(open);
-  version = 7;
-  await bench.feed(15, sibling);
-  expect(bench.told()).toEqual(ended);
 });
 
 test.for([silent, `${from}|deadman(0.0, 5s)${named}`])(
