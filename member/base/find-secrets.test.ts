@@ -115,6 +115,11 @@ test.for([
   expect(scriptWithoutSecrets(script)).toBe(script.replace('hush', 'removed'));
 });
 
+test('removes a short key that a variable adds to the path of an address', () => {
+  const script = `var hook = 'k3Jd8sQ2'\n${post}.post('https://pager/hook/' + hook)`;
+  expect(scriptWithoutSecrets(script)).toBe(script.replace('k3Jd8sQ2', 'removed'));
+});
+
 test("removes a login and all cookies from a program's arguments", () => {
   const args = ['-u', 'bob:hush', '-H', 'Cookie: a=b; sid=hush', '-u', 'root'];
   expect(valueWithoutSecrets('args', args)).toEqual(['-u', 'removed', '-H', 'Cookie: removed', '-u', 'root']);

@@ -151,7 +151,7 @@ function parameterUses(sum: Sum): (readonly [Token, Use])[] {
     const name = /[?&]([\w-]+)=$/.exec(start)?.[1];
 
     if (name !== undefined) return [[token, { name, place: 'request' }] as const];
-    return /^https?:\/\/\S*\/$/.test(start) ? [[token, { name: 'an address', place: 'request' }] as const] : [];
+    return /^https?:\/\/\S*\/$/.test(start) ? [[token, { name: 'an address', place: 'path' }] as const] : [];
   });
 }
 
