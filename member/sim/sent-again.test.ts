@@ -213,6 +213,40 @@ describe.for([1, 3])('with %i members', (count) => {
     },
   );
 
+  test("an OK arrives after a script's URL is corrected, and a delivered alert stays delivered", async () => {
+    const script = (url: string) => `${from}${levels}.id('{{ index .Tags "h" }}').stateChangesOnly().post('${url}')`;
+    const { bench, cluster, refuse, repair } = await open(count, { t: script('http://old') }, { sharing: [0, 1, 2] });
+    await bench.feed(3, { a: critical, b: critical });
+    refuse('wrong-key');
+    await bench.feed(10, { a: ok, b: critical });
+    repair();
+
+    cluster.define('t', script('http://new'));
+    await bench.feed(30, { a: ok, b: critical });
+    expect(bench.told()).toEqual(['a=CRITICAL', 'b=CRITICAL', 'a=OK']);
+    expect(cluster.member(0).topics.firing()).toMatchObject([{ id: 'b', delivery: 'delivered' }]);
+  });
+
+  test("a script's refusals outlast the start with which its handler becomes shared", async () => {
+    const script = `${from}${levels}.id('{{ index .Tags "h" }}').stateChangesOnly().post('http://pager')`;
+    const sharing: number[] = [];
+    const { bench, cluster, refuse, repair } = await open(count, { t: script }, { sharing });
+    await bench.feed(3, { a: critical, b: ok });
+    cluster.deliveries.splice(0);
+    refuse('wrong-key');
+    await bench.feed(10, { a: ok, b: critical });
+
+    sharing.push(0, 1, 2);
+    for (let member = 0; member < count; member++) await bench.restart(member);
+    await bench.feed(60, { a: ok, b: critical });
+    expect(cluster.member(0).topics.firing()).toMatchObject([{ topic: 'script:t', id: 'b', delivery: 'failing' }]);
+
+    repair();
+    await bench.restart(0);
+    await bench.feed(60, { a: ok, b: critical });
+    expect(bench.told().sort()).toEqual(['a=OK', 'b=CRITICAL']);
+  });
+
   test('a receiver gets one probe at a time for all its scripts, and then each page once', async () => {
     const script = `${from}${levels}.id('{{ .TaskName }}').stateChangesOnly().post('http://pager')`;
     const scripts = Object.fromEntries(Array.from({ length: 20 }, (_, index) => [`t${index}`, script]));

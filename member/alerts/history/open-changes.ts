@@ -33,6 +33,8 @@ export interface Open {
   isSaved: boolean;
   /** False until it is first saved. */
   hasRow: boolean;
+  /** True if its results come from a topic's former name, where the handlers may have had other settings. Not stored. */
+  isMoved?: boolean;
 }
 
 export type StoredOpen = Pick<Open, 'change' | 'passed' | 'held'> & {
@@ -150,6 +152,32 @@ export class OpenChanges {
     return ended;
   }
 
+  /** Moves the results of these handlers to the same alert in another topic. Without `member`, the changes keep theirs. */
+  move(
+    out: Outgoing,
+    from: Alert,
+    { topic, member }: { readonly topic: string; readonly member: string | undefined },
+    handlers: ReadonlySet<string>,
+  ): void {
+    const open = this.get(from);
+    if (open === undefined) return;
+
+    const changes = changesOf(open);
+    const moved = changes.flatMap((change) => partOf(change, (handler) => handlers.has(handler)));
+    if (moved.length === 0) return;
+
+    this.#remove(out, open);
+    for (const change of changes.flatMap((one) => partOf(one, (handler) => !handlers.has(handler))))
+      this.take(out, change);
+    for (const change of moved) this.take(out, { ...change, topic, member: member ?? change.member });
+
+    // The history's notes have the former name, so only the row keeps these results through a crash.
+    const arrived = this.get({ topic, event: from.event });
+    if (arrived === undefined) return;
+    arrived.isMoved = true;
+    save(out, arrived);
+  }
+
   /**
    * Goes on with saving. A change that has stood still for a round, and whose alert is over, is removed and returned.
    * `nextBlock` is the block that the newest notes will go into.
@@ -230,6 +258,13 @@ export function resultsOf(open: Open): readonly HandlerResult[] {
 export function hasFailure({ before, change }: Open): boolean {
   const isFailed = (one: Change): boolean => one.results.some(hasFailed) && lastResults(one).some(hasFailed);
   return isFailed(change) || before.some(isFailed);
+}
+
+/** The change as only the chosen handlers have had it. Empty if none of them has a result. */
+function partOf(change: Change, isChosen: (handler: string) => boolean): readonly Change[] {
+  const results = change.results.filter(({ handler }) => isChosen(handler));
+  const others = new Set(change.results.map(({ handler }) => handler).filter((handler) => !isChosen(handler)));
+  return results.length === 0 ? [] : [{ ...change, results, handlerCount: change.handlerCount - others.size }];
 }
 
 function hasObstacle({ results }: Change): boolean {

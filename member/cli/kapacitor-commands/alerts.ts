@@ -5,6 +5,7 @@ import { acknowledgementsPath, basePath, eventPath, firingPath, clusterPath } fr
 import type { ClusterBody } from '../../api/routes/cluster.ts';
 import type { GroupOutlook } from '../../api/silences.ts';
 import { option } from '../../base/command-help.ts';
+import { taskOfTopic } from '../../base/script-topic.ts';
 import { onOneLine } from '../../base/terminal-text.ts';
 import type { Connection } from '../client/connection.ts';
 import type { Command, CommandContext } from '../client/context.ts';
@@ -93,9 +94,18 @@ export function authorOf(flags: ParsedFlags): string {
   return flags.text.get('author') ?? process.env['USER'] ?? userInfo().username;
 }
 
-async function namedAlerts(connection: Connection, { words: [topic, ...ids] }: ParsedFlags): Promise<JsonObject[]> {
+async function namedAlerts(
+  connection: Connection,
+  { words: [topic = '', ...ids] }: ParsedFlags,
+): Promise<JsonObject[]> {
   if (ids.length === 0) throw badArguments('give a topic and the ID of an alert');
-  const firing = (await firingOn(connection)).filter((alert) => alert['topic'] === topic);
+
+  // If a node's handlers are shared, its alerts are listed under the task's script topic.
+  const all = await firingOn(connection);
+  const task = taskOfTopic(topic);
+  const names = task === undefined ? [topic] : [topic, `script:${task}`];
+  const firing = names.flatMap((name) => all.filter((alert) => alert['topic'] === name));
+
   return [...new Set(ids)].map((id) => {
     const found = firing.find((alert) => alert['id'] === id);
     if (found !== undefined) return found;

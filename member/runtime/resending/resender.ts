@@ -163,8 +163,10 @@ export class Resender {
     if (first === undefined) return;
 
     const name = { topic: first.change.topic, handler: first.result.handler };
-    const queue = queueOf(this.#options.alerts.state, name);
-    const watch = new HandlerWatch(queue === undefined ? null : describe(queue.spec, settingsOf));
+    const { state } = this.#options.alerts;
+    const queue = queueOf(state, name);
+    const isCorrected = levels.some(({ change }) => state.history.open.get(change)?.isMoved === true);
+    const watch = new HandlerWatch(queue === undefined || isCorrected ? null : describe(queue.spec, settingsOf));
     watch.levels = levels;
 
     // A start counts as a change, because keys are corrected in the configuration file too.

@@ -19,6 +19,13 @@ export function topicsBehind(state: AlertsState, name: string): readonly string[
   return [...state.topics.keys()].filter((id) => shownTopic(id) === name && !isAbandoned(state, id));
 }
 
+/** The same for an action on an alert. A node's own topic also stands for the script topic that has its shared handlers. */
+export function topicsToActIn(state: AlertsState, name: string): readonly string[] {
+  const shared = state.scriptTopics.get(name);
+  if (shared === undefined) return topicsBehind(state, name);
+  return isOnlyMemory(state, name) ? [shared] : [name, shared];
+}
+
 /**
  * False if the topic's alerts are listed under another topic, or if it is abandoned. That is a script topic whose task
  * no member runs. It is hidden until it is deleted, usually within two minutes.
