@@ -45,7 +45,7 @@ fields = dict(zip(series["columns"], series["values"][0]))
 print(event["level"], series["tags"]["host"], fields)
 \`\`\`
 
-The program runs for recoveries too. Its output is logged only if it exits with an error, and it isn't run again then. It is killed after an hour. The handler doesn't wait for a job that the program leaves running.`,
+The program runs for recoveries too. Its output is logged only if it exits with an error, and it isn't run again on that member. It is killed after an hour. The handler doesn't wait for a job that the program leaves running.`,
   log: 'Each event is one line of [JSON](messages.md#webhook-json). In a script, every member writes its own file.',
   mqtt:
     "The payload is the alert's message, so write that as JSON if your subscribers expect it. The topic may be a template.\n\n" +

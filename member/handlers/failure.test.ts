@@ -3,6 +3,7 @@ import { emptyEvent, type HandlerSpec } from '../alerts/model/event.ts';
 import { ok } from '../base/result.ts';
 import { utc } from '../base/time-zone.ts';
 import { loadConfig } from '../config/config.ts';
+import { exec } from './exec/exec.ts';
 import { HandlerRunner } from './handlers.ts';
 import type { HandlerPorts } from './ports.ts';
 
@@ -95,4 +96,22 @@ test('D18: a program that has run may have paged, and one that is missing has no
 
   expect(await obstacleOf('exec', { prog: 'page' }, { exec: failed })).toBe('none');
   expect(await obstacleOf('exec', { prog: 'page' }, { exec: missing })).toBe('login');
+});
+
+test.for([
+  [{}, 'refused'],
+  [{ scriptTopic: 'script:t:00000000:00000000' }, 'sender-refused'],
+])("a program that fails as the handler %j is %s, so only a script's is tried by the next member", ([place, kind]) => {
+  const { judge } = exec.prepare({
+    id: 'h',
+    topic: 't',
+    kind: 'exec',
+    options: { prog: 'page' },
+    match: '',
+    ...place,
+  }).value;
+  expect(judge({ failure: 'exit status 2', output: '' })).toEqual({
+    kind,
+    message: 'exec command failed: exit status 2',
+  });
 });

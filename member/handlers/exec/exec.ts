@@ -25,8 +25,12 @@ export const exec: HandlerKind = {
       judge: (answer) => {
         if (answer === null || !('failure' in answer) || answer.failure === '') return null;
         const output = answer.output === '' ? '' : `: ${answer.output.trim()}`;
-        // A program that has run may have done part of its work.
-        return { kind: 'refused', message: `exec command failed: ${answer.failure}${output}` };
+        // A program that has run may have done part of its work. But each member has its own copy of a script's program,
+        // as it has of the script, so the others still try theirs.
+        return {
+          kind: spec.scriptTopic === undefined ? 'refused' : 'sender-refused',
+          message: `exec command failed: ${answer.failure}${output}`,
+        };
       },
       failed: (reason) => `exec command failed: ${reason}`,
       secrets: [],
