@@ -11,8 +11,8 @@ import {
   reviewMs,
   type WaitingOk,
 } from '../delivery/waiting-oks.ts';
-import { sourceOf } from '../model/event-key.ts';
 import { feedsOf, isSelected, worstHolder, type Feed, type Holder } from '../ownership/holders.ts';
+import { isOtherSource } from '../ownership/other-rules.ts';
 import type { SeenState } from '../ownership/seen.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import { restatement } from '../publishing/restatement.ts';
@@ -32,7 +32,7 @@ const sealedReviewMs = 60_000;
 /** After a newer page, an OK only waits to go out beside that page's OK. That may never come. */
 const keptMs = 7 * 86_400_000;
 
-type Page = NonNullable<WaitingOk['overtakenBy']>;
+type Page = NonNullable<WaitingOk['overtakenBy']> & Pick<SeenState, 'origin'>;
 
 /** `isBehind` is true while this member may lack events that the others have. */
 export function reviewWaitingOks(context: StepContext<SilencesState>, isBehind: boolean): void {
@@ -64,12 +64,13 @@ function isSettled({ isRestated, overtakenBy, aloneSinceMs }: WaitingOk): boolea
 function review(context: StepContext<SilencesState>, waiting: WaitingOk): void {
   const { state } = context;
   const { publication } = waiting;
-  const source = sourceOf(publication);
   const feeds = feedsOf(state, runningQueue(state, waiting)?.spec ?? waiting.spec, publication.event);
+  const isOthers = ({ origin }: Pick<SeenState, 'origin'>, topic: string): boolean =>
+    origin !== null && isOtherSource(state, publication, topic, origin);
 
   // If the receiver has been paged since, only that page's own OK may end the incident.
   const pages = pagesSince(feeds, waiting);
-  if (pages.some((page) => page.source === source)) return endWait(context, waiting);
+  if (pages.some((page) => !isOthers(page, page.topic))) return endWait(context, waiting);
   if (pages[0] !== undefined) noteOvertaken(context, waiting, pages[0]);
 
   if (isPageOpen(state, waiting)) {
@@ -78,7 +79,6 @@ function review(context: StepContext<SilencesState>, waiting: WaitingOk): void {
     return;
   }
 
-  const isOthers = ({ origin }: SeenState): boolean => origin !== null && sourceOf(origin) !== source;
   const holder = worstHolder(state, feeds, publication.event, isOthers);
   const isFree = holder === undefined && silenceOf(state, publication, state.wallMs) === undefined;
 
@@ -93,7 +93,7 @@ function pagesSince(feeds: readonly Feed[], { publication, sinceWallMs, places }
     headsOf(topic, publication.event)
       .filter((head) => head.updatedWallMs > sinceWallMs && !places.includes(String(head.placeNs)))
       .filter((head) => isSelected(queue, head))
-      .map((head) => ({ topic: topic.id, source: head.source })),
+      .map((head) => ({ topic: topic.id, source: head.source, origin: head.origin })),
   );
 }
 

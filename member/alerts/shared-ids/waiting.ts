@@ -10,6 +10,7 @@ import { sourceOf } from '../model/event-key.ts';
 import type { Level, Publication } from '../model/publication.ts';
 import { isAbove } from '../model/roster.ts';
 import { feedsOf, isSameReceiver, isSelected, worstHolder, type Feed } from '../ownership/holders.ts';
+import { isOtherRule, isOtherSource, viaOf } from '../ownership/other-rules.ts';
 import type { SeenState } from '../ownership/seen.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import type { StepContext } from '../step/state.ts';
@@ -68,8 +69,10 @@ function endEarlierWaits(
   ok: Publication,
   othersWaitOn: boolean,
 ): void {
-  for (const earlier of waitingOksOf(context.state, ok.event)) {
-    const isOtherRules = sourceOf(earlier.publication) !== sourceOf(ok);
+  const { state } = context;
+  for (const earlier of waitingOksOf(state, ok.event)) {
+    const origin = { ...ok, via: viaOf(state, ok) };
+    const isOtherRules = isOtherSource(state, earlier.publication, ok.topic, origin);
     if (!isSameReceiver(earlier.spec, spec) || (isOtherRules && othersWaitOn)) continue;
 
     endWait(context, earlier);
@@ -83,14 +86,13 @@ function holdingTask(
   state: OwnershipState,
   queue: HandlerQueue,
   feeds: readonly Feed[],
-  { publication: { topic, event, task, node }, backlog }: Due,
+  { publication: ok, backlog }: Due,
 ): string | undefined {
-  const isOtherRule = (other: Pick<Publication, 'task' | 'node'>): boolean =>
-    other.task !== task || other.node !== node;
+  const { topic, event, task, node } = ok;
   const beginningLater: string[] = [];
 
   for (const { publication: later } of backlog ?? []) {
-    if (!isOtherRule(later)) continue;
+    if (later.task === task && later.node === node) continue;
     if (later.level !== 'OK') {
       if (later.durationNs === 0n) beginningLater.push(sourceOf(later));
       continue;
@@ -100,7 +102,7 @@ function holdingTask(
     if (head !== undefined && isAbove(head.level, 'INFO') && isSelected(queue, head)) return later.task;
   }
 
-  const counts = ({ origin }: SeenState): boolean =>
-    origin !== null && isOtherRule(origin) && !beginningLater.includes(sourceOf(origin));
+  const counts = ({ origin }: SeenState, itsTopic: string): boolean =>
+    origin !== null && isOtherRule(state, ok, itsTopic, origin) && !beginningLater.includes(sourceOf(origin));
   return worstHolder(state, feeds, event, counts)?.seen.origin?.task;
 }

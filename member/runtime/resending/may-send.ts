@@ -7,7 +7,9 @@ import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import { levelRank } from '../../alerts/model/level.ts';
 import type { Change } from '../../alerts/model/notes.ts';
 import { isAbove } from '../../alerts/model/roster.ts';
+import { feedOf } from '../../alerts/model/script-topic.ts';
 import { feedsOf, worstHolder } from '../../alerts/ownership/holders.ts';
+import { isOtherRule } from '../../alerts/ownership/other-rules.ts';
 import { isAloneSinceStall } from '../../alerts/ownership/resent-levels.ts';
 import type { SeenState } from '../../alerts/ownership/seen.ts';
 import type { Opinion, Question } from '../../alerts/publishing/opinions.ts';
@@ -96,13 +98,15 @@ function isOutranked(state: AlertsState, { spec }: HandlerQueue, change: Change,
   const { event, level, ms } = change;
   if (level === 'CRITICAL') return false;
 
-  const { task = change.task, node } = own.origin ?? {};
-  const isHigher = ({ level: other, origin }: SeenState): boolean =>
-    isAbove(other, level) && (origin?.task !== task || (node !== undefined && origin.node !== node));
+  const isOthers = ({ origin }: SeenState, topic: string): boolean => {
+    if (own.origin === null || origin === null) return origin?.task !== (own.origin ?? change).task;
+    return isOtherRule(state, { ...own.origin, topic: feedOf(spec), event }, topic, origin);
+  };
+  const isHigher = (seen: SeenState, topic: string): boolean => isAbove(seen.level, level) && isOthers(seen, topic);
 
   const feeds = feedsOf(state, spec, event, (a, b) => a.kind === b.kind);
-  const heads = feeds.flatMap(({ topic }) => headsOf(topic, event));
-  if (heads.some((head) => isHigher(head) && head.updatedWallMs > ms)) return true;
+  for (const { topic } of feeds)
+    if (headsOf(topic, event).some((head) => isHigher(head, topic.id) && head.updatedWallMs > ms)) return true;
 
   return worstHolder(state, feeds, event, isHigher) !== undefined;
 }
