@@ -145,13 +145,13 @@ export function argumentUse(previous: unknown, argument: unknown): Use {
 
 /** The operands that complete an address, as in `'https://pager/?key=' + key` and `'https://pager/' + key`. */
 function parameterUses(sum: Sum): (readonly [Token, Use])[] {
-  return sum.flatMap((token, index) => {
+  return sum.flatMap((token, index): (readonly [Token, Use])[] => {
     const previous = sum[index - 1];
     const start = previous !== undefined && isString(previous) ? contentOf(previous).text : '';
     const name = /[?&]([\w-]+)=$/.exec(start)?.[1];
 
-    if (name !== undefined) return [[token, { name, place: 'request' }] as const];
-    return /^https?:\/\/\S*\/$/.test(start) ? [[token, { name: 'an address', place: 'path' }] as const] : [];
+    if (name !== undefined) return [[token, { name, place: 'request' }]];
+    return /^https?:\/\/\S*\/$/.test(start) ? [[token, { name: 'an address', place: 'path' }]] : [];
   });
 }
 
