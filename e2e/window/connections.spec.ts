@@ -190,7 +190,7 @@ test('a project is rolled out as apply would, with an environment and pruning', 
     expect(await run('lab/kapacitor-lab.js', words, { KAPACITOR_LAB_HOME: home })).toMatchObject({ code: 0 });
   const rules = join(home, '.rules');
   for (const folder of ['environments', 'tasks']) mkdirSync(join(rules, folder), { recursive: true });
-  const script = `dbrp "d"."r"\nvar limit = 1.0\nstream|from()|alert().crit(lambda: "v" > limit).topic('doors')\n`;
+  const script = `// check-ignore: unhandled-topic\ndbrp "d"."r"\nvar limit = 1.0\nstream|from()|alert().crit(lambda: "v" > limit).topic('doors')\n`;
   writeFileSync(join(rules, 'tasks/door.tick'), script);
   writeFileSync(join(rules, 'tasks/door.yaml'), 'stauts: disabled');
   writeFileSync(join(rules, 'environments/prod.yaml'), 'vars: { limit: 7 }');
