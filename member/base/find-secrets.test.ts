@@ -106,6 +106,8 @@ test.for([
 
 test.for([
   `stream|from().where(lambda: "server" == 'https://shop/?token=hush')`,
+  `var token = 'hush'\n${post}.message('http://ack/?token=' + token)`,
+  "stream|from()|default().tag('routing_key', 'hush')",
   `var pass = 'hush'\n${post}.message(pass).header('X-Team', pass)`,
   `stream|from().where(lambda: ("a" > 1|alert().pagerDuty2().routingKey('hush')`,
   `${post}.exec('curl', '-H', 'Api-Key: hush')`,

@@ -2,7 +2,7 @@
  * Finds out what a script uses its strings and variables for, so that a key is found under any variable's name. It
  * reads only tokens, because a script that doesn't compile has secrets too.
  */
-import type { Place } from './secret.ts';
+import { namesOnlySecrets, type Place } from './secret.ts';
 
 /** The name and the place that a value gets where it is used. */
 export interface Use {
@@ -20,7 +20,7 @@ export interface ScriptUses {
   readonly strings: readonly UsedString[];
   /** By the variable's name. A task may give it a value. */
   readonly variables: ReadonlyMap<string, readonly Use[]>;
-  /** The variables that only calls for data use. */
+  /** The variables that only calls for data use, unless their name says that they are secret. */
   readonly dataVariables: ReadonlySet<string>;
   /** Whether the offset is in a call for data, or in a string that only such calls use. */
   readonly isData: (offset: number) => boolean;
@@ -87,7 +87,7 @@ function dataIn(tokens: readonly Token[], declared: Declarations) {
     else if (token.text === '|' || (token.text === '.' && tokens[index + 2]?.text === '(')) depth = 0;
   }
 
-  const variables = new Set(Array.from(inCalls, ({ text }) => text));
+  const variables = new Set(Array.from(inCalls, ({ text }) => text).filter((name) => !namesOnlySecrets(name)));
   for (const [index, token] of tokens.entries())
     if (!inCalls.has(token) && tokens[index - 1]?.text !== 'var') variables.delete(token.text);
 

@@ -26,7 +26,7 @@ export function secretsInText(text: string): readonly SecretSpan[] {
 export function secretsInScript(script: string): readonly SecretSpan[] {
   const { strings, isData } = usesIn(script);
   const used = strings.flatMap(({ name, text, from, place }) => judged(name, text, from, place, 'name'));
-  const paired = pairs(script, scriptPair, 'name').filter(({ from }) => !isData(from));
+  const paired = pairs(script, scriptPair, 'name').filter(({ from, name }) => !isData(from) || namesOnlySecrets(name));
   const within = commonSpans(script).filter((span) => !isData(span.from) || isSecretInData(span));
   return inOrder([...used, ...paired, ...within]);
 }

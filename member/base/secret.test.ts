@@ -52,6 +52,8 @@ test.for([
   ['X-Rule', 'DiskUsageOnWebServersInEurope2'],
   ['X-Since', '2026-01-05T20:15:00.000Z'],
   ['key', '{{ .ID }}'],
+  ['auth', 'false'],
+  ['--no-auth', 'restart'],
   ['code', '500'],
   ['code', 'CPU_HIGH'],
   ['--config', '/etc/notify/production-settings-v2'],

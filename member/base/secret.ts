@@ -27,7 +27,7 @@ export function whySecret(name: string, value: string, place: Place): 'name' | '
   if (place === 'request' && otherKey.test(words)) return isLongKey(value, false) ? 'look' : null;
 
   const hasHint = hint.test(words) && !otherKey.test(words) && !aboutKey.test(words);
-  if (hasHint && place === 'request') return value.startsWith('{{') ? null : 'name';
+  if (hasHint && place === 'request') return /^(?:\{\{|(?:true|false)$)/.test(value) ? null : 'name';
   if (hasHint || code.test(words)) {
     const isShortHash = /^[\da-f]+$/.test(value);
     return (isShortKey(value) && !isShortHash) || isLongKey(value, true) ? 'look' : null;
@@ -57,7 +57,7 @@ const onlySecretName = anyOf(
 );
 const secretName = anyOf(onlySecretName, /(?:cookie|jwt)$/, /(?:^|-)(?:pass|pwd)$/);
 /** Such as `--keyfile` and `auth-mode`, which say where a key is, or how it is used. */
-const aboutKey = /(?:dir|file|method|mode|path|scheme|type)$/;
+const aboutKey = /^-*no-|(?:dir|file|method|mode|path|scheme|type)$/;
 /** Names such as `X-Auth-User` and `sig`. In a definition, `key` and `session` often name a tag. */
 const hint = anyOf(
   /cookie|credential|hmac|jwt|secret|session|signature|token|(?:^|-)sig(?:-|$)/,
