@@ -227,6 +227,26 @@ describe.for([1, 3])('with %i members', (count) => {
     expect(cluster.member(0).topics.firing()).toMatchObject([{ id: 'b', delivery: 'delivered' }]);
   });
 
+  test.for([30, 1])('a refusal follows its receiver if a handler is put in front of it %i s later', async (seconds) => {
+    const script = (posts: string) => `${from}${levels}.id('{{ index .Tags "h" }}').stateChangesOnly()${posts}`;
+    const { bench, cluster, refuse, repair } = await open(
+      count,
+      { t: script(".post('http://a')") },
+      { sharing: [0, 1, 2] },
+    );
+    refuse('status-404');
+    await bench.feed(seconds, { a: critical });
+
+    cluster.define('t', script(".post('http://c').post('http://a')"));
+    await bench.feed(130, { a: critical });
+    expect(cluster.member(0).topics.firing()).toMatchObject([{ delivery: 'failing', failure: { handler: 'post-1' } }]);
+
+    repair();
+    await bench.feed(90, { a: critical });
+    expect(bench.told()).toEqual(['a=CRITICAL']);
+    expect(cluster.member(0).topics.firing()).toMatchObject([{ delivery: 'delivered' }]);
+  });
+
   test("a script's refusals outlast the start with which its handler becomes shared", async () => {
     const script = `${from}${levels}.id('{{ index .Tags "h" }}').stateChangesOnly().post('http://pager')`;
     const sharing: number[] = [];

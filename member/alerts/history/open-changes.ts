@@ -152,24 +152,27 @@ export class OpenChanges {
     return ended;
   }
 
-  /** Moves the results of these handlers to the same alert in another topic. Without `member`, the changes keep theirs. */
+  /** Moves the results of these handlers to the same alert in another topic, under their new IDs. Without `member`, the changes keep theirs. */
   move(
     out: Outgoing,
     from: Alert,
     { topic, member }: { readonly topic: string; readonly member: string | undefined },
-    handlers: ReadonlySet<string>,
+    newIds: ReadonlyMap<string, string>,
   ): void {
     const open = this.get(from);
     if (open === undefined) return;
 
     const changes = changesOf(open);
-    const moved = changes.flatMap((change) => partOf(change, (handler) => handlers.has(handler)));
+    const moved = changes.flatMap((change) => partOf(change, (handler) => newIds.has(handler)));
     if (moved.length === 0) return;
 
     this.#remove(out, open);
-    for (const change of changes.flatMap((one) => partOf(one, (handler) => !handlers.has(handler))))
+    for (const change of changes.flatMap((one) => partOf(one, (handler) => !newIds.has(handler))))
       this.take(out, change);
-    for (const change of moved) this.take(out, { ...change, topic, member: member ?? change.member });
+    for (const change of moved) {
+      const results = change.results.map((result) => ({ ...result, handler: newIds.get(result.handler) ?? '' }));
+      this.take(out, { ...change, results, topic, member: member ?? change.member });
+    }
 
     // The history's notes have the former name, so only the row keeps these results through a crash.
     const arrived = this.get({ topic, event: from.event });
