@@ -1,5 +1,6 @@
 /** Tests how sample data and user-entered line protocol affect the tasks in a real lab. */
 import { hasInfluxd, startInfluxd } from '../../member/daemon/testing/influxd-process.ts';
+import { call } from '../fixtures/deployment.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 import { Data } from '../pages/data.ts';
@@ -77,6 +78,13 @@ test('own lines are checked while typing, tried without sending, and then reach 
     const published = (await lab.alerts.rows()).filter(([, , , did]) => did?.startsWith('Published'));
     expect(published.map(([, member]) => member).toSorted()).toEqual(['kapacitor-1', 'kapacitor-3']);
   }).toPass({ timeout: 15_000 });
+
+  // Later tests share this lab, and nothing else would end the alert of a host that sends no more.
+  for (const { api } of await runningMembers(lab.home)) {
+    const { alerts } = await call(api, 'GET', '/alerts/firing');
+    for (const { topic, id } of alerts.filter((alert) => alert.id === 'cpu_high:web-77'))
+      await call(api, 'DELETE', `/alerts/topics/${topic}/events/${id}`);
+  }
 });
 
 test('lists the subscriptions of an InfluxDB, marks those that hurt, and drops only what is ticked', async ({
