@@ -22,7 +22,8 @@ test('names the sideload files that differ from the project, or between members'
   fs.mkdirSync(folder);
   fs.writeFileSync(join(folder, 'db.yml'), '# As on the server.\nmost: 95.0\ntoken: real\n');
   const sideload = `|sideload().source('file://${folder}').order('{{.host}}.yml').field('most', 90.0)`;
-  const script = `// check-ignore: unhandled-topic\ndbrp "d"."autogen"\nstream|from().measurement('m')${sideload}|alert().crit(lambda: "v" > "most").stateChangesOnly().topic('t')`;
+  const alert = `|alert().crit(lambda: "v" > "most").stateChangesOnly().topic('t')`;
+  const script = `// check-ignore: unhandled-topic\ndbrp "d"."autogen"\nstream|from().measurement('m')${sideload}${alert}`;
   const put = (text: string, more = {}) =>
     deployment.files({ 'tasks/busy.tick': script, 'sideload/limits/db.yml': text, ...more });
   put('token: example\nmost: 95\n');
@@ -58,7 +59,8 @@ test("deploys, edits, exports and prunes a project's windows, and no others", as
       .sort();
   const ignore = '# check-ignore: selects-nothing, far-ahead\n';
   const weekly = (reason: string) =>
-    `${ignore}match: { topic: t, tags-in: { host: [a, 'on'] } }\nweekly: { days: [sat-sun], from: '22:00', to: '24:00', zone: Europe/Berlin }\nreason: ${reason}\n`;
+    `${ignore}match: { topic: t, tags-in: { host: [a, 'on'] } }\n` +
+    `weekly: { days: [sat-sun], from: '22:00', to: '24:00', zone: Europe/Berlin }\nreason: ${reason}\n`;
   const dated = (year: number) =>
     `${ignore}match: { id: x }\nstart: ${year}-01-01T00:00:00+01:00\nfor: 2h\nreason: move\n`;
   const put = (more: Record<string, string>) =>
