@@ -4,7 +4,7 @@ import type { HostOptions } from './e2e/fixtures/app-test.ts';
 // Playwright sets FORCE_COLOR. If NO_COLOR is set too, Node adds a warning to the output that tests compare.
 delete process.env['NO_COLOR'];
 
-if (process.env['TEST_WORKER_INDEX'] !== undefined) await import('./member/shell/testing/own-lab-ports.ts');
+if (process.env['TEST_WORKER_INDEX'] !== undefined) await import('./member/io/testing/own-lab-ports.ts');
 
 /** Only these belong to `npm test`. All others belong to `npm run test:system`. */
 const quick = '**/e2e/quick/*.spec.ts';

@@ -14,7 +14,8 @@ const programs = system.filter((file) => !screens.includes(file) && !simulation.
 const [pure, slow] = [pureTests(), slowTests()];
 /** These use real sockets, files or timers, or need a process of their own. */
 const slowShell = slow.filter(
-  (file) => /^(member\/(shell|daemon|authoring\/shell)|electron\/command)\//.test(file) || !pure.includes(file),
+  (file) =>
+    /^(member\/(io|services|http|daemon)|electron\/(authoring\/io|command))\//.test(file) || !pure.includes(file),
 );
 const setupFiles = process.env['CI'] === undefined ? [] : ['.tools/property-seed.mjs'];
 const exclude = [...defaultExclude, ...system, ...pure, ...slow];
@@ -58,7 +59,7 @@ export default defineConfig({
         // Each look is a request to a member.
         expect: { poll: { ...shared.expect.poll, interval: 150 } },
         globalSetup: 'member/daemon/testing/build-once.ts',
-        setupFiles: [...setupFiles, 'member/shell/testing/own-lab-ports.ts'],
+        setupFiles: [...setupFiles, 'member/io/testing/own-lab-ports.ts'],
       }),
       project({ name: 'screens', include: screens, ...rendering }),
     ],

@@ -15,7 +15,7 @@ import { fileURLToPath } from 'node:url';
 import { tsImport } from 'tsx/esm/api';
 import { reportOf } from './bench/report.mjs';
 
-const { freePorts } = await tsImport('../member/shell/testing/free-ports.ts', import.meta.url);
+const { freePorts } = await tsImport('../member/io/testing/free-ports.ts', import.meta.url);
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const bench = join(root, '.tools/bench/compare.mjs');
 if (process.platform !== 'linux') {

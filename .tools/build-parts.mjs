@@ -29,7 +29,7 @@ const protocols = {
   nodemailer: 'nodemailer',
   mqtt: 'mqtt',
   'net-snmp': 'net-snmp',
-  'kafka-library': './member/shell/outgoing/kafka-library.ts',
+  'kafka-library': './member/io/outgoing/kafka-library.ts',
   bcryptjs: 'bcryptjs',
 };
 const besideTheProgram = {
@@ -57,13 +57,13 @@ async function buildMember() {
     'member/kapacitord-main': 'member/cli/kapacitord-main.ts',
     'member/kapacitor': 'member/cli/kapacitor.ts',
     'member/kapacitorctl': 'member/cli/kapacitorctl.ts',
-    'member/gossip-peer': 'member/cli/gossip-peer.ts',
-    'member/script-tests': 'member/cli/script-tests.ts',
-    'member/replay-recording': 'member/cli/replay-recording.ts',
-    'member/script-files': 'member/cli/script-files.ts',
-    'member/backtest': 'member/cli/backtest.ts',
-    'member/lab-store': 'member/cli/lab-store.ts',
-    'member/check-scripts': 'member/cli/check-scripts.ts',
+    'member/gossip-peer': 'e2e/gossip-peer/gossip-peer.ts',
+    'member/script-tests': 'electron/authoring/programs/script-tests.ts',
+    'member/replay-recording': 'electron/authoring/programs/replay-recording.ts',
+    'member/script-files': 'electron/authoring/programs/script-files.ts',
+    'member/backtest': 'electron/authoring/programs/backtest.ts',
+    'member/lab-store': 'electron/authoring/programs/lab-store.ts',
+    'member/check-scripts': 'electron/authoring/programs/check-scripts.ts',
   });
   requireNoZod(join(root, 'dist/member/kapacitord-main.js'));
   writeNotices(join(root, 'dist/member'), [...programs, ...(await bundleProtocols())]);

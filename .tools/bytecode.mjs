@@ -10,7 +10,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { tsImport } from 'tsx/esm/api';
 import { startMember } from './member.mjs';
 
-const { rename } = await tsImport('../member/shell/files/rename.ts', import.meta.url);
+const { rename } = await tsImport('../member/io/files/rename.ts', import.meta.url);
 
 const tools = dirname(fileURLToPath(import.meta.url));
 const samples = join(tools, '../resources/samples');

@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { MemberApi } from '../member/daemon/testing/member-api.ts';
-import { standIn } from '../member/shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../member/io/autoscale/testing/stand-in.ts';
 import { releasedConfig, releasedLogin } from '../e2e/fixtures/released-stores.ts';
-import { freePorts } from '../member/shell/testing/free-ports.ts';
+import { freePorts } from '../member/io/testing/free-ports.ts';
 
 const [program, target] = process.argv.slice(2);
 

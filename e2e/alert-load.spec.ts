@@ -5,7 +5,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
-import { until } from '../member/shell/testing/until.ts';
+import { until } from '../member/io/testing/until.ts';
 import { startLab, type LabProcess } from './fixtures/lab-process.ts';
 import { defineLoadTask } from './fixtures/load.ts';
 import { allAlive, clusterTopics, write } from './fixtures/member-api.ts';

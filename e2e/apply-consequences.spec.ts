@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { standIn } from '../member/shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../member/io/autoscale/testing/stand-in.ts';
 import { call, test } from './fixtures/deployment.ts';
 import { root } from './fixtures/lab-process.ts';
 

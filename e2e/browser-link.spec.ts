@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { until } from '../member/shell/testing/until.ts';
+import { until } from '../member/io/testing/until.ts';
 import { root } from './fixtures/lab-process.ts';
 
 test.skip(process.platform !== 'linux', 'elsewhere a file leads to the link, because the system cannot say who calls');

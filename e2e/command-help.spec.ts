@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { labHelp } from '../electron/command/usage.ts';
-import { gossipPeerHelp } from '../member/cli/gossip-peer-flags.ts';
+import { gossipPeerHelp } from './gossip-peer/gossip-peer-flags.ts';
 import { kapacitorHelp } from '../member/cli/kapacitor-program.ts';
 import { kapacitorctlHelp } from '../member/cli/kapacitorctl-program.ts';
 import { kapacitordHelp } from '../member/cli/kapacitord-help.ts';

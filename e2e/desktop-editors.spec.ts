@@ -1,6 +1,6 @@
 /** Types into every editor with real keys, slowly enough for each invalid state to show its message. */
 import { expect, type Locator } from '@playwright/test';
-import { present } from '../member/base/assert.ts';
+import { present } from '../member/base/errors/assert.ts';
 import { test } from './fixtures/desktop-test.ts';
 import type { ElectronApp } from './fixtures/electron-app.ts';
 import { FirstStart } from './pages/first-start.ts';

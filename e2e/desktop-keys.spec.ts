@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect } from '@playwright/test';
-import { present } from '../member/base/assert.ts';
+import { present } from '../member/base/errors/assert.ts';
 import { test } from './fixtures/desktop-test.ts';
 import { chooseInMenu, type ElectronApp } from './fixtures/electron-app.ts';
 import { labFolder, runningMembers } from './fixtures/running-lab.ts';

@@ -1,6 +1,6 @@
 /** Improvises on the map and on the stage as a trainer would, with real keys on a screen of 1280 × 720 pixels. */
 import { expect, type Locator } from '@playwright/test';
-import { present } from '../member/base/assert.ts';
+import { present } from '../member/base/errors/assert.ts';
 import { test } from './fixtures/desktop-test.ts';
 import type { ElectronApp } from './fixtures/electron-app.ts';
 import { runningMembers } from './fixtures/running-lab.ts';

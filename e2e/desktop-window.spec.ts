@@ -20,7 +20,7 @@ import { connect, createServer as createTcpServer, type AddressInfo } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { until } from '../member/shell/testing/until.ts';
+import { until } from '../member/io/testing/until.ts';
 import { electronMirror, type ElectronMirror } from './fixtures/electron-mirror.ts';
 import { root } from './fixtures/lab-process.ts';
 

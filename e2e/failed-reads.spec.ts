@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { aConnection } from '../electron/contract/testing/states.ts';
 import { noProject, saveProjectRecord } from '../electron/lab/project/project-record.ts';
-import { standIn } from '../member/shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../member/io/autoscale/testing/stand-in.ts';
 import { call, test, type Deployment, type Ended } from './fixtures/deployment.ts';
 import { faultyProxy, type Fault, type SeenRead } from './fixtures/faulty-proxy.ts';
 

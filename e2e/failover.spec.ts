@@ -4,7 +4,7 @@
  * once. Inline handlers deliver once per member. `FAILOVER_RUNS` sets the number of rounds (use 20 before a release).
  */
 import { expect, test } from '@playwright/test';
-import { until } from '../member/shell/testing/until.ts';
+import { until } from '../member/io/testing/until.ts';
 import { fault, startLab, type LabProcess } from './fixtures/lab-process.ts';
 import {
   allAlive,

@@ -8,7 +8,7 @@ import { test as base, expect } from '@playwright/test';
 import { aConnection } from '../electron/contract/testing/states.ts';
 import { portOffset } from '../electron/lab/provisioning/port-offset.ts';
 import { hasInfluxd, startInfluxd } from '../member/daemon/testing/influxd-process.ts';
-import { freePorts } from '../member/shell/testing/free-ports.ts';
+import { freePorts } from '../member/io/testing/free-ports.ts';
 import { removeHome } from './fixtures/app-host.ts';
 import { editedScript, readGuide, saveFiles, scriptsOf } from './fixtures/guide-page.ts';
 import { GuideShell } from './fixtures/guide-shell.ts';

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { until } from '../member/shell/testing/until.ts';
-import { standIn } from '../member/shell/autoscale/testing/stand-in.ts';
+import { until } from '../member/io/testing/until.ts';
+import { standIn } from '../member/io/autoscale/testing/stand-in.ts';
 import { kapacitor, run, startLab } from './fixtures/lab-process.ts';
 import { deliveries, taskRuns, write } from './fixtures/member-api.ts';
 import { startMember } from './fixtures/member-process.ts';

@@ -1,7 +1,7 @@
 /** With a real InfluxDB 1.x, every written point reaches every member, even after either side restarts. */
 import { existsSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { until } from '../member/shell/testing/until.ts';
+import { until } from '../member/io/testing/until.ts';
 import { fault, startLab, type LabProcess } from './fixtures/lab-process.ts';
 
 const hasInflux = (process.env['PATH'] ?? '').split(':').some((folder) => existsSync(`${folder}/influxd`));

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
-import { until } from '../member/shell/testing/until.ts';
+import { until } from '../member/io/testing/until.ts';
 import { removeHome, startHost } from './fixtures/app-host.ts';
 import { fault, run, startLab, type LabProcess } from './fixtures/lab-process.ts';
 import { clusterView } from './fixtures/member-api.ts';

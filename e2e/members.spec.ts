@@ -1,6 +1,6 @@
 /** Lists, adds and removes members with kapacitorctl, as described in the Kapacitor Enterprise 1.5 guide. */
 import { expect, test } from '@playwright/test';
-import { until } from '../member/shell/testing/until.ts';
+import { until } from '../member/io/testing/until.ts';
 import { fault, kapacitorctl, startLab, type LabProcess } from './fixtures/lab-process.ts';
 import { allAlive, clusterView } from './fixtures/member-api.ts';
 import { startMember } from './fixtures/member-process.ts';

@@ -1,7 +1,7 @@
 /** `import --to` carries the open alerts across. What counts is what the receiver gets. */
 import { expect, test } from '@playwright/test';
 import { testAuthority } from '../electron/connections/testing/certificates.contract.ts';
-import { standIn } from '../member/shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../member/io/autoscale/testing/stand-in.ts';
 import { run } from './fixtures/lab-process.ts';
 import { originalKapacitord, startSecured, withoutOriginal, type SecuredMember } from './fixtures/secured-member.ts';
 

@@ -1,6 +1,6 @@
 /** Tests what another user of this computer can do to a running lab. Requires root, to start processes as that user. */
 import { expect, test } from '@playwright/test';
-import { callAsOtherUser, canBeOtherUser } from '../member/shell/testing/other-user.ts';
+import { callAsOtherUser, canBeOtherUser } from '../member/io/testing/other-user.ts';
 import { startLab, type LabProcess } from './fixtures/lab-process.ts';
 
 test.skip(!canBeOtherUser, 'needs root on Linux, to call as another user');

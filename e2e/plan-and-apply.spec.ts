@@ -9,7 +9,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { parse } from 'yaml';
 import { testAuthority } from '../electron/connections/testing/certificates.contract.ts';
-import { standIn, type StandIn } from '../member/shell/autoscale/testing/stand-in.ts';
+import { standIn, type StandIn } from '../member/io/autoscale/testing/stand-in.ts';
 import { root } from './fixtures/lab-process.ts';
 import { originalKapacitord, startSecured, withoutOriginal, type SecuredMember } from './fixtures/secured-member.ts';
 

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { until } from '../member/shell/testing/until.ts';
+import { until } from '../member/io/testing/until.ts';
 import { freshHome, removeHome } from './fixtures/app-host.ts';
 import { root } from './fixtures/lab-process.ts';
 import { readmeSection } from './fixtures/readme.ts';

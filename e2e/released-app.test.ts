@@ -17,11 +17,11 @@ import { ConnectionRegistry } from '../electron/connections/connection-registry.
 import { readCopy } from '../electron/deploy/lab/copy-record.ts';
 import { encryptedSecrets } from '../electron/connections/secrets/encrypted-secrets.ts';
 import { DesktopSettings } from '../electron/window/desktop-settings.ts';
-import type { Result } from '../member/base/result.ts';
-import { runTestsIn } from '../member/authoring/shell/script-tests/test-folder.ts';
-import { savedForms } from '../member/shell/testing/saved-forms.ts';
-import { readUserFile, writeUserFile } from '../member/shell/users/user-file.ts';
-import { readScriptTest } from '../member/authoring/script-tests/script-test.ts';
+import type { Result } from '../member/base/errors/result.ts';
+import { runTestsIn } from '../electron/authoring/io/script-tests/test-folder.ts';
+import { savedForms } from '../member/io/testing/saved-forms.ts';
+import { readUserFile, writeUserFile } from '../member/services/users/user-file.ts';
+import { readScriptTest } from '../electron/authoring/script-tests/script-test.ts';
 import { openFilm } from '../renderer/state/film-file.ts';
 
 const released = join(import.meta.dirname, 'testdata');

@@ -19,9 +19,9 @@ import { storedPlan } from '../electron/lab/provisioning/plan.ts';
 import { readFilm } from '../electron/lab/storage/film.ts';
 import { readPlan } from '../electron/lab/storage/lab-files.ts';
 import { readPast } from '../electron/lab/storage/past.ts';
-import { readProject } from '../member/authoring/shell/project/read-project.ts';
-import { formatVersions } from '../member/base/format-version.ts';
-import type { Result } from '../member/base/result.ts';
+import { readProject } from '../electron/authoring/io/project/read-project.ts';
+import { formatVersions } from '../member/base/files/format-version.ts';
+import type { Result } from '../member/base/errors/result.ts';
 import { openFilm, savedFilm } from '../renderer/state/film-file.ts';
 
 const commits = [

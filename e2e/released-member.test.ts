@@ -9,8 +9,8 @@ import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
 import { useMembers } from '../member/daemon/testing/use-members.ts';
-import { openStore } from '../member/shell/store/lmdb-store.ts';
-import { until } from '../member/shell/testing/until.ts';
+import { openStore } from '../member/io/store/lmdb-store.ts';
+import { until } from '../member/io/testing/until.ts';
 
 const members = useMembers();
 /** After a restart, the next retry can be a minute away. */

@@ -6,8 +6,8 @@ import { gunzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { MemberApi } from '../member/daemon/testing/member-api.ts';
 import { useMembers } from '../member/daemon/testing/use-members.ts';
-import { standIn } from '../member/shell/autoscale/testing/stand-in.ts';
-import { storeFormat } from '../member/shell/store/store-format.ts';
+import { standIn } from '../member/io/autoscale/testing/stand-in.ts';
+import { storeFormat } from '../member/io/store/store-format.ts';
 import { releasedConfig, releasedLogin } from './fixtures/released-stores.ts';
 
 const members = useMembers();

@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { parse as parseYaml } from 'yaml';
-import { parseConfig } from '../electron/command/setup/member-config.ts';
+import { parseConfig } from '../electron/command/look-after/setup/member-config.ts';
 import { aConnection } from '../electron/contract/testing/states.ts';
-import { standIn } from '../member/shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../member/io/autoscale/testing/stand-in.ts';
 import { removeHome } from './fixtures/app-host.ts';
 import { GuideShell } from './fixtures/guide-shell.ts';
 import { fakePackage, standInServer } from './fixtures/stand-in-server.ts';

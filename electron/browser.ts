@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { errorStack } from '../member/base/error-text.ts';
+import { errorStack } from '../member/base/errors/error-text.ts';
 import { BrowserServer } from './host/transport/browser-server.ts';
 import { filmAsked } from './host/film-file.ts';
 import { PageHost } from './host/page-host.ts';

@@ -3,12 +3,12 @@
  * line. For `plan`, 2 means that there are changes, so it and `apply` end with 1 for an invalid command line.
  */
 import { fileURLToPath } from 'node:url';
-import { errorStack } from '../member/base/error-text.ts';
-import { standardAnswer } from '../member/base/standard-answer.ts';
-import { flushed, print } from '../member/base/terminal-text.ts';
+import { errorStack } from '../member/base/errors/error-text.ts';
+import { standardAnswer } from '../member/base/commands/standard-answer.ts';
+import { flushed, print } from '../member/base/commands/terminal-text.ts';
 import { parseLine } from './command/command-line.ts';
 import { commandNamed } from './command/commands.ts';
-import { createOutput } from './command/output.ts';
+import { createOutput } from './command/output/output.ts';
 import { helpText, labHelp } from './command/usage.ts';
 import { labHome } from './system/lab-home.ts';
 import { findPrograms } from './system/programs.ts';

@@ -1,6 +1,6 @@
 /** The commands, from the tables behind `--help`. What many commands of a program share is said once. */
 import { labHelp } from '../../electron/command/usage.ts';
-import type { CommandHelp, OptionHelp, ProgramHelp } from '../../member/base/command-help.ts';
+import type { CommandHelp, OptionHelp, ProgramHelp } from '../../member/base/commands/command-help.ts';
 import { kapacitorHelp } from '../../member/cli/kapacitor-program.ts';
 import { kapacitorctlHelp } from '../../member/cli/kapacitorctl-program.ts';
 import { kapacitordHelp } from '../../member/cli/kapacitord-help.ts';

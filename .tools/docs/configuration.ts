@@ -1,6 +1,6 @@
 /** The options of kapacitor.conf, from the schema that members and the editor use. */
-import { tlsClient, type Field, type FieldKind, type Fields } from '../../member/base/config-fields.ts';
-import type { Section } from '../../member/base/config-section.ts';
+import { tlsClient, type Field, type FieldKind, type Fields } from '../../member/base/config/config-fields.ts';
+import type { Section } from '../../member/base/config/config-section.ts';
 import { tomlValue } from '../../member/config/print.ts';
 import { sections, top } from '../../member/config/schema.ts';
 import { handlerKinds } from '../../member/handlers/registry.ts';

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { consoleBlocks, readGuide, saveFiles } from '../../e2e/fixtures/guide-page.ts';
-import { runProjectTest } from '../../member/authoring/shell/project-run/run-project-test.ts';
-import { checkFiles, filesBelow } from '../../member/authoring/shell/project/check-files.ts';
-import { hasPassed, runTestsIn } from '../../member/authoring/shell/script-tests/test-folder.ts';
+import { runProjectTest } from '../../electron/authoring/io/project-run/run-project-test.ts';
+import { checkFiles, filesBelow } from '../../electron/authoring/io/project/check-files.ts';
+import { hasPassed, runTestsIn } from '../../electron/authoring/io/script-tests/test-folder.ts';
 
 function exampleOf(guide) {
   const page = readGuide(guide);

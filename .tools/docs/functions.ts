@@ -1,5 +1,5 @@
 /** The functions of lambdas, from the library and its editor help. */
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { functionHelp } from '../../member/tick/lambda/functions/help.ts';
 import { functionLibrary } from '../../member/tick/lambda/functions/library.ts';
 import { code, prose, table } from './markdown.ts';

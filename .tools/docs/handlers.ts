@@ -1,5 +1,5 @@
 /** The kinds of alert handlers, from the definitions in member/handlers. */
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import type { HandlerKind } from '../../member/handlers/handler-kind.ts';
 import { handlerKinds } from '../../member/handlers/registry.ts';
 import type { ScriptHandler, ScriptProperty } from '../../member/handlers/script.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { helpText, labHelp } from '../../electron/command/usage.ts';
-import { commandHelpText, commandLines, optionLines } from '../../member/base/command-help.ts';
+import { commandHelpText, commandLines, optionLines } from '../../member/base/commands/command-help.ts';
 import { kapacitorHelp } from '../../member/cli/kapacitor-program.ts';
 import { kapacitorctlHelp } from '../../member/cli/kapacitorctl-program.ts';
 import { kapacitordHelp } from '../../member/cli/kapacitord-help.ts';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { editedScript, readGuide, scriptsOf } from '../../e2e/fixtures/guide-page.ts';
-import { preview } from '../../member/authoring/preview/preview.ts';
-import { utc } from '../../member/base/time-zone.ts';
+import { preview } from '../../electron/authoring/preview/preview.ts';
+import { utc } from '../../member/base/time/time-zone.ts';
 import { loadConfig } from '../../member/config/load.ts';
 import { handlerKinds } from '../../member/handlers/registry.ts';
 import { compileMatch } from '../../member/handlers/match.ts';

@@ -3,9 +3,9 @@
  * every fault at once, and never recover. Meanwhile a healthy host pauses, another reports late, and a new one appears.
  */
 import { expect, test } from 'vitest';
-import { preview } from '../../member/authoring/preview/preview.ts';
-import { grouped } from '../../member/base/grouped.ts';
-import { utc } from '../../member/base/time-zone.ts';
+import { preview } from '../../electron/authoring/preview/preview.ts';
+import { grouped } from '../../member/base/values/grouped.ts';
+import { utc } from '../../member/base/time/time-zone.ts';
 import { listShownScripts } from '../../e2e/fixtures/shown-scripts.ts';
 
 /** Monday, 2 March 2026, 07:00 UTC. */

@@ -1,6 +1,6 @@
 /** What templates can use, and what a webhook gets. The names come from the code that renders them. */
 import { emptyEvent, type AlertEvent } from '../../member/alerts/model/event.ts';
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { eventJson, eventTemplateData } from '../../member/handlers/event-json.ts';
 import { eventTextFields } from '../../member/handlers/option-templates.ts';
 import { detailsNames, idNames, messageNames } from '../../member/pipeline/check/text-traps.ts';

@@ -1,5 +1,5 @@
 /** The TICKscript nodes, from what the editor offers for completion. Defaults are read from a new node of each kind. */
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { handlerKinds } from '../../member/handlers/registry.ts';
 import { objectAtEnd } from '../../member/pipeline/define.ts';
 import type {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { emptyEvent } from '../../member/alerts/model/event.ts';
-import { utc } from '../../member/base/time-zone.ts';
+import { utc } from '../../member/base/time/time-zone.ts';
 import { loadConfig } from '../../member/config/load.ts';
 import { sections } from '../../member/config/schema.ts';
 import { handlerKinds } from '../../member/handlers/registry.ts';

@@ -1,6 +1,6 @@
 /** The parts of the manual that come from the code. A page marks the place of each with two comments. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { commandsText } from './commands.ts';
 import { configurationText } from './configuration.ts';
 import { functionsText } from './functions.ts';

@@ -1,8 +1,8 @@
 /** Runs the scripts in recipes.md on data for which the page says what they do. */
 import { expect, test } from 'vitest';
 import { readGuide, scriptsOf } from '../../e2e/fixtures/guide-page.ts';
-import { preview } from '../../member/authoring/preview/preview.ts';
-import { utc } from '../../member/base/time-zone.ts';
+import { preview } from '../../electron/authoring/preview/preview.ts';
+import { utc } from '../../member/base/time/time-zone.ts';
 import { definePipeline } from '../../member/pipeline/define.ts';
 
 /** Monday, 2 March 2026, 07:50 UTC. */

@@ -6,7 +6,7 @@ import {
   testFingerprint,
   varsOf,
   type ReleasedRule,
-} from '../../electron/command/rule-fingerprints.ts';
+} from '../../electron/command/write-rules/rule-fingerprints.ts';
 import { ruleVersion } from '../../electron/contract/shipped-rules.ts';
 import { ruleTestPaths } from '../../electron/lab/data/rule-files.ts';
 
@@ -15,7 +15,7 @@ if (commit === undefined) throw new Error('name the commit of a release');
 const show = (path: string): string =>
   execFileSync('git', ['show', `${commit}:resources/rules/${path}`], { encoding: 'utf8' });
 
-const file = new URL('../../electron/command/released-rules.json', import.meta.url);
+const file = new URL('../../electron/command/write-rules/released-rules.json', import.meta.url);
 const all: ReleasedRule[] = JSON.parse(readFileSync(file, 'utf8'));
 for (const [rule] of show('tasks').matchAll(/^\w+(?=\.tick$)/gm)) {
   const text = show(`tasks/${rule}.tick`);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ownVersion, releaseOf } from '../../member/base/cluster-version.ts';
+import { ownVersion, releaseOf } from '../../member/base/cluster/cluster-version.ts';
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 

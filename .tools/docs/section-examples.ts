@@ -1,8 +1,8 @@
 /** A short, working block for each section of kapacitor.conf. The test of the manual loads each one. */
 import TOML from '@iarna/toml';
-import { present } from '../../member/base/assert.ts';
-import type { Fields } from '../../member/base/config-fields.ts';
-import type { Section } from '../../member/base/config-section.ts';
+import { present } from '../../member/base/errors/assert.ts';
+import type { Fields } from '../../member/base/config/config-fields.ts';
+import type { Section } from '../../member/base/config/config-section.ts';
 import { handlerKinds } from '../../member/handlers/registry.ts';
 import { exampleFiles } from './handler-examples.ts';
 

@@ -3,7 +3,7 @@
  * healthy, so no alert may end. The lessons run the samples.
  */
 import { expect, test } from 'vitest';
-import { preview } from '../../member/authoring/preview/preview.ts';
+import { preview } from '../../electron/authoring/preview/preview.ts';
 import { starterScript } from '../../renderer/features/tasks/project/starter-script.ts';
 import { hostMark, reportLines } from '../bench/telegraf-report.ts';
 import { listShownScripts } from '../../e2e/fixtures/shown-scripts.ts';

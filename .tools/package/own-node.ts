@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 
 /** The servers' package gets the Node that runs this build, because the member's bytecode fits only that one. */
 export function ownNode(): Result<{ readonly program: string; readonly licence: string }, string> {

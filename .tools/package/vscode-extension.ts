@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { build } from 'esbuild';
-import { ZipWriter } from '../../member/shell/recordings/zip-writer.ts';
+import { ZipWriter } from '../../member/services/recordings/zip-writer.ts';
 import { writeNotices } from './notices.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -17,7 +17,10 @@ const manifest: Record<'name' | 'publisher' | 'displayName' | 'description', str
 
 const { metafile } = await build({
   absWorkingDir: root,
-  entryPoints: { extension: 'member/cli/vscode-extension.ts', server: 'member/cli/script-files.ts' },
+  entryPoints: {
+    extension: 'electron/authoring/programs/vscode-extension.ts',
+    server: 'electron/authoring/programs/script-files.ts',
+  },
   outdir: built,
   bundle: true,
   minify: true,

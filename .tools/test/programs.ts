@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { shortRunFlags } from '../../member/cli/short-run.ts';
+import { shortRunFlags } from '../../electron/authoring/programs/short-run.ts';
 import { root } from './test-files.ts';
 
 export type Command = readonly [program: string, ...args: string[]];

@@ -22,13 +22,13 @@ const alsoSystem = new Set([
   // The product starts other programs.
   'electron/host/terminals.test.ts',
   'electron/connections/vendor-list.test.ts',
-  'member/shell/outgoing/outgoing.test.ts',
+  'member/io/outgoing/outgoing.test.ts',
   // Needs Unix file modes.
   'electron/host/control/control.test.ts',
   // These wait for real timers on real sockets.
   'member/daemon/compose/real-members.test.ts',
-  'member/shell/gossip/gossip-sockets.test.ts',
-  'member/shell/rpc/rpc-port.test.ts',
+  'member/io/gossip/gossip-sockets.test.ts',
+  'member/io/rpc/rpc-port.test.ts',
 ]);
 
 /**

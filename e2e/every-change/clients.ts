@@ -16,7 +16,7 @@ import { Rollout } from '../../electron/deploy/write/rollout.ts';
 import type { Transport } from '../../member/api/client.ts';
 import { basePath } from '../../member/api/paths.ts';
 import { updateTask } from '../../member/api/routes/tasks.ts';
-import { ok } from '../../member/base/result.ts';
+import { ok } from '../../member/base/errors/result.ts';
 import { Connection, type Call } from '../../member/cli/client/connection.ts';
 import { failed, Failure } from '../../member/cli/client/failure.ts';
 import { define } from '../../member/cli/kapacitor-commands/define.ts';

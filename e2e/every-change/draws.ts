@@ -1,5 +1,5 @@
 /** What the user answers, and what else happens around a change. */
-import { randomBelow, seededRandom } from '../../member/base/random.ts';
+import { randomBelow, seededRandom } from '../../member/base/cores/random.ts';
 import type { ClientName } from './clients.ts';
 import type { ChangeName } from './rules.ts';
 

@@ -3,7 +3,7 @@
  * A pager knows an incident by its ID alone, and any OK with that ID ends it.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { grouped } from '../../member/base/grouped.ts';
+import { grouped } from '../../member/base/values/grouped.ts';
 import { clients, type User } from './clients.ts';
 import type { Cell } from './play.ts';
 import { definitionsOf, globalUrl, overtaking, scriptOf, twinUrl, type Version } from './rules.ts';

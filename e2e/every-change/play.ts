@@ -4,7 +4,7 @@ import { loadCompiler, loadRouting } from '../../electron/watch/outlines.ts';
 import type { Transport } from '../../member/api/client.ts';
 import { createSilence, listFiring } from '../../member/api/routes/alerts.ts';
 import { clearEvent } from '../../member/api/routes/topics.ts';
-import { err, ok } from '../../member/base/result.ts';
+import { err, ok } from '../../member/base/errors/result.ts';
 import { clients, type ClientName, type Order } from './clients.ts';
 import { usualDraws, type Draws } from './draws.ts';
 import { judgeOvertaken, judgePages, judgeTasks, type Course } from './judge.ts';

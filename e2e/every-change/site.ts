@@ -4,7 +4,7 @@ import type { AlertEvent } from '../../member/alerts/model/event.ts';
 import type { HandlerPort } from '../../member/alerts/model/handler-port.ts';
 import { ApiClient, type Audit, type RawResponse, type Transport } from '../../member/api/client.ts';
 import type { ApiRequest } from '../../member/api/routes/route.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { SimProcess } from '../../member/daemon/compose/virtual/sim-process.ts';
 import { SimWorld, type SimMember } from '../../member/sim/sim-world.ts';
 import { globalUrl } from './rules.ts';

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync }
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { test as base } from '@playwright/test';
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 import { root } from '../fixtures/lab-process.ts';
 import { descendants } from '../fixtures/processes.ts';
 

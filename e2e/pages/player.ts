@@ -1,6 +1,6 @@
 /** The scenario player, shown as a card on the map. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 
 export class Player {
   readonly page: Page;

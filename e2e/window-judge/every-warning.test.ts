@@ -8,9 +8,9 @@ import { warning } from '../../member/health/warnings/warning.ts';
 import { warningCodes, warningKinds } from '../../member/health/warnings/warnings.ts';
 import { OpenProblems } from '../../member/daemon/open-problems.ts';
 import { problemsOf } from '../../member/daemon/problems.ts';
-import { metricsText } from '../../member/shell/statistics/prometheus-metrics.ts';
-import { warningStatistics } from '../../member/shell/statistics/statistics.ts';
-import { withoutSecrets } from '../../member/shell/users/without-secrets.ts';
+import { metricsText } from '../../member/io/statistics/prometheus-metrics.ts';
+import { warningStatistics } from '../../member/io/statistics/statistics.ts';
+import { withoutSecrets } from '../../member/services/users/without-secrets.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
 const cluster = new SimulatedCluster(1, { onObservation: () => undefined, onDelivery: () => undefined });

@@ -2,8 +2,8 @@
 import { eventAccounts, type AlertAccount } from '../../electron/contract/alert-account.ts';
 import type { HostState } from '../../electron/contract/state.ts';
 import { verdictOf } from '../../electron/contract/verdict/verdict.ts';
-import { present } from '../../member/base/assert.ts';
-import { randomBelow, seededRandom } from '../../member/base/random.ts';
+import { present } from '../../member/base/errors/assert.ts';
+import { randomBelow, seededRandom } from '../../member/base/cores/random.ts';
 import { alertFlow, type Flow } from '../../renderer/state/selectors/alert-flow.ts';
 import { topicScene } from '../../renderer/state/selectors/deliveries.ts';
 import { falseAccount, falseCounts, falseHeadline, falseMap } from './false-claims.ts';

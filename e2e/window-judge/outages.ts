@@ -1,5 +1,5 @@
 /** Draws a connection that opens late, after clears and restarts, and that is then lost and returns. */
-import { randomBelow, seededRandom } from '../../member/base/random.ts';
+import { randomBelow, seededRandom } from '../../member/base/cores/random.ts';
 import { BrokenConnection } from './broken-connection.ts';
 import { falseAccount, falseLoss, type Truth } from './false-claims.ts';
 import { hosts, topic } from './simulated-cluster.ts';

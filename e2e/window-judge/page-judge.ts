@@ -3,9 +3,9 @@
  * and whether the record is an original's. Those are the only causes that a page may give for a difference.
  */
 import { mergeFiring, type Firing } from '../../member/api/firing-account.ts';
-import { startMemoryInflux } from '../../member/authoring/shell/backtest/testing/memory-influx.ts';
-import { RuleViews } from '../../member/authoring/shell/rule-view/rule-views.ts';
-import { taskOfTopic } from '../../member/base/script-topic.ts';
+import { startMemoryInflux } from '../../electron/authoring/io/backtest/testing/memory-influx.ts';
+import { RuleViews } from '../../electron/authoring/io/rule-view/rule-views.ts';
+import { taskOfTopic } from '../../member/base/rules/script-topic.ts';
 import { readPage, type PageInput, type ShownPage, type ShownRow } from './page-reader.ts';
 import { PageRun, place, scriptOf } from './page-run.ts';
 import { hosts, shapes, type Shape } from './page-shapes.ts';

@@ -1,7 +1,7 @@
 /** What a rule's page shows for a replay and a record, as the text that somebody would read. */
 import type { Firing } from '../../member/api/firing-account.ts';
 import type { HistoryEntry } from '../../member/api/history.ts';
-import type { RuleView } from '../../member/base/rule-view.ts';
+import type { RuleView } from '../../member/base/rules/rule-view.ts';
 import { rowWords } from '../../renderer/features/tasks/view/row-words.ts';
 import { viewHeadline } from '../../renderer/features/tasks/view/view-headline.ts';
 import { claimsOf } from '../../renderer/shared/rule-view/claims.ts';

@@ -1,10 +1,10 @@
 /** Runs all shapes on a simulated member, and keeps what its receiver, its record and its InfluxDB have at the end. */
 import type { HandlerSpec } from '../../member/alerts/model/event.ts';
 import { startOf } from '../../member/alerts/history/position.ts';
-import { PointStore } from '../../member/authoring/select/point-store.ts';
-import { select } from '../../member/authoring/select/select.ts';
-import { present } from '../../member/base/assert.ts';
-import { randomBelow, seededRandom } from '../../member/base/random.ts';
+import { PointStore } from '../../electron/authoring/select/point-store.ts';
+import { select } from '../../electron/authoring/select/select.ts';
+import { present } from '../../member/base/errors/assert.ts';
+import { randomBelow, seededRandom } from '../../member/base/cores/random.ts';
 import { LineProtocolParser } from '../../member/influx/line-protocol/parse.ts';
 import { queryResultJson } from '../../member/influx/result-json.ts';
 import type { Delivery } from '../../member/sim/sim-receiver.ts';

@@ -1,5 +1,5 @@
 /** What can happen to one rule while another works. Each seed plays one of the faults, and one of the harmless cases. */
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { warning } from '../../member/health/warnings/warning.ts';
 import { otherTopic, ruleScript, steadyPoint, type OtherRule } from './other-rules.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';

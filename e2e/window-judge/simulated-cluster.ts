@@ -4,8 +4,8 @@
  */
 import { nobody } from '../../member/alerts/model/notes.ts';
 import type { Publication } from '../../member/alerts/model/publication.ts';
-import type { StampedObservation } from '../../member/base/observation.ts';
-import { seededRandom, type Random } from '../../member/base/random.ts';
+import type { StampedObservation } from '../../member/base/cores/observation.ts';
+import { seededRandom, type Random } from '../../member/base/cores/random.ts';
 import type { Warning } from '../../member/health/warnings/warning.ts';
 import type { Member } from '../../member/daemon/compose/member.ts';
 import { drawOptions, type DrawnOptions, type FaultKind } from '../../member/sim/drawn-options.ts';

@@ -4,8 +4,8 @@ import { mergeTopicLists, withClusterView, withObservation } from '../../electro
 import { applyChanges } from '../../electron/contract/apply-change.ts';
 import type { ActiveFault, HostState, LabMember } from '../../electron/contract/state.ts';
 import { aConnection, aHost, aLab, aMember, aPlan } from '../../electron/contract/testing/states.ts';
-import type { StampedObservation } from '../../member/base/observation.ts';
-import { formatRfc3339 } from '../../member/base/rfc3339.ts';
+import type { StampedObservation } from '../../member/base/cores/observation.ts';
+import { formatRfc3339 } from '../../member/base/time/rfc3339.ts';
 import type { Delivery } from '../../member/sim/sim-receiver.ts';
 import type { SimMember } from '../../member/sim/sim-world.ts';
 import { SimulatedCluster, type Listener } from './simulated-cluster.ts';

@@ -2,7 +2,7 @@
  * Runs axe accessibility checks on every screen of a lab, in both themes. `safeguards.spec.ts` does the same for the
  * screens of a remote cluster.
  */
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 import { expectNoViolation, violationsOn } from '../fixtures/axe.ts';
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { descendantsLike } from '../fixtures/processes.ts';

@@ -4,7 +4,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { testAuthority } from '../../electron/connections/testing/certificates.contract.ts';
 import { hasPasswordSshd, someSshd } from '../../electron/connections/testing/some-sshd.ts';
-import { standIn } from '../../member/shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../../member/io/autoscale/testing/stand-in.ts';
 import { expectNoViolation } from '../fixtures/axe.ts';
 import { leakingFiles, watchProcesses } from '../fixtures/leaks.ts';
 import { startSecured } from '../fixtures/secured-member.ts';

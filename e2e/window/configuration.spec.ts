@@ -4,7 +4,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 import { labFetch } from '../fixtures/lab-fetch.ts';
 import { run, type ReadyMember } from '../fixtures/lab-process.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasSshd, someSshd, type SomeSshd } from '../../electron/connections/testing/some-sshd.ts';
-import { standIn } from '../../member/shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../../member/io/autoscale/testing/stand-in.ts';
 import { expectNoViolation } from '../fixtures/axe.ts';
 import { run, startLab, type LabProcess } from '../fixtures/lab-process.ts';
 import { write } from '../fixtures/member-api.ts';

@@ -1,5 +1,5 @@
 /** Tests that one click turns an empty folder into a running cluster, and that closing the app stops everything. */
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 import { expect, test } from '../fixtures/app-test.ts';
 import { clusterView } from '../fixtures/member-api.ts';
 import { allFree } from '../fixtures/ports.ts';

@@ -2,7 +2,7 @@
  * Tests a lab that runs in another process, or whose host process was killed. The app reports the situation and
  * reconnects to the lab.
  */
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 import { expect, test } from '../fixtures/app-test.ts';
 import { freshHome, removeHome, startHost, type AppHost } from '../fixtures/app-host.ts';
 import { run } from '../fixtures/lab-process.ts';

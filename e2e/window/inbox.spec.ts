@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { standIn } from '../../member/shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../../member/io/autoscale/testing/stand-in.ts';
 import { withHugeText } from '../fixtures/huge-text.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';

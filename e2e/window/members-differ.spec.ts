@@ -1,7 +1,7 @@
 /** Tests that a difference between a connection's members is found and corrected where it is shown. */
 import type { Page } from '@playwright/test';
 import { testAuthority } from '../../electron/connections/testing/certificates.contract.ts';
-import { standIn } from '../../member/shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../../member/io/autoscale/testing/stand-in.ts';
 import { expect, test as base } from '../fixtures/app-test.ts';
 import { expectNoViolation } from '../fixtures/axe.ts';
 import { withHugeText } from '../fixtures/huge-text.ts';

@@ -3,7 +3,7 @@
  * member keeps running on its own.
  */
 import { existsSync } from 'node:fs';
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { freshHome, removeHome } from '../fixtures/app-host.ts';
 import { run } from '../fixtures/lab-process.ts';

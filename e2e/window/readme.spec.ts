@@ -1,5 +1,5 @@
 /** Follows the first steps, to which the README leads, with the exact names and commands printed there. */
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { labFetch } from '../fixtures/lab-fetch.ts';
 import { readmeSection } from '../fixtures/readme.ts';

@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 import { kapacitor, run } from '../fixtures/lab-process.ts';
 import { write } from '../fixtures/member-api.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';

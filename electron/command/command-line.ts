@@ -2,11 +2,11 @@
  * Parses the command line of `kapacitor-lab`. Options may start with one or two dashes, may be written `-name value` or
  * `-name=value`, and may appear anywhere.
  */
-import { err, ok, type Result } from '../../member/base/result.ts';
-import { nearest } from '../../member/base/nearest.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
+import { nearest } from '../../member/base/text/nearest.ts';
 import type { Command, Invocation } from './command.ts';
 import { commandNamed, commands } from './commands.ts';
-import { quotedArgument, type Variables } from './options.ts';
+import { quotedArgument, type Variables } from './arguments/options.ts';
 
 /** A request for help, on one command or on all, or a command that is ready to run. */
 type CommandLine =

@@ -4,11 +4,11 @@ import type { AlertRecord } from '../contract/state.ts';
 import { anAlert } from '../contract/testing/states.ts';
 import { parseCommand } from '../testing/parse-command.ts';
 import { hostState, labMemberState } from '../testing/states.ts';
-import { currentView, EventLines } from './event-lines.ts';
-import { dataCalls } from './data-command.ts';
-import { faultCalls } from './fault-command.ts';
-import { humanLine, membersTable } from './human.ts';
-import { outcomeText } from './lab-calls.ts';
+import { currentView, EventLines } from './output/event-lines.ts';
+import { dataCalls } from './break-lab/data-command.ts';
+import { faultCalls } from './break-lab/fault-command.ts';
+import { humanLine, membersTable } from './output/human.ts';
+import { outcomeText } from './break-lab/lab-calls.ts';
 import { helpText, labHelp } from './usage.ts';
 import { healthyLink } from '../../member/api/link-settings.ts';
 

@@ -1,5 +1,5 @@
 /** Parses an address entered by the user: either any format that KAPACITOR_URL allows, or just a host and port. */
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 
 export interface Address {
   /** The URL, without credentials, query parameters or a trailing slash. */

@@ -11,9 +11,9 @@ import {
   updateConfigElement,
   updateConfigSection,
 } from '../../member/api/routes/config.ts';
-import { isSecret } from '../../member/base/secret.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
-import { isWireList, isWireObject, type WireValue } from '../../member/base/wire-value.ts';
+import { isSecret } from '../../member/base/secrets/secret.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
+import { isWireList, isWireObject, type WireValue } from '../../member/base/values/wire-value.ts';
 import {
   handlerSections,
   hideIn,
@@ -24,7 +24,7 @@ import {
   type ShownSections,
 } from '../../member/config/config.ts';
 import { isUnavailable, type ApiClient } from '../../member/api/client.ts';
-import { placeholder, redacted } from '../../member/base/find-secrets.ts';
+import { placeholder, redacted } from '../../member/base/secrets/find-secrets.ts';
 import { failedCopy, combineCopies, type Copied, type CopyTarget } from '../deploy/write/copy.ts';
 import { namesFile, optionsBySection } from '../deploy/server/overrides.ts';
 import { cleanText, placeholderFor } from '../deploy/secrets.ts';

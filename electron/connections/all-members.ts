@@ -1,7 +1,7 @@
 /** Connects to every member of a remote cluster, for a command that must not overlook one. */
 import { getMemberAddresses } from '../../member/api/routes/cluster.ts';
 import type { ResponseTo } from '../../member/api/routes/route.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import type { ApiClient, Audit } from '../../member/api/client.ts';
 import { failureCause } from '../deploy/server/read-failure.ts';
 import type { ReachedMember } from '../deploy/server/reached-member.ts';

@@ -2,9 +2,9 @@
 import { appendFile } from 'node:fs/promises';
 import { hostname, userInfo } from 'node:os';
 import { tasksPath, wholeTasksPath } from '../../member/api/paths.ts';
-import { errorText } from '../../member/base/error-text.ts';
-import { formatVersions } from '../../member/base/format-version.ts';
-import { isObject } from '../../member/base/shape.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
+import { formatVersions } from '../../member/base/files/format-version.ts';
+import { isObject } from '../../member/base/values/shape.ts';
 import type { ApiClient, Audit, Hidden, SentChange } from '../../member/api/client.ts';
 import type { ConnectionSettings, DefinitionName } from '../contract/connections.ts';
 import { fetchDefinition } from '../deploy/write/writer.ts';

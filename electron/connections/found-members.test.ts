@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { ping } from '../../member/api/routes/server.ts';
-import { ok } from '../../member/base/result.ts';
+import { ok } from '../../member/base/errors/result.ts';
 import { aConnection } from '../contract/testing/states.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { StateStore } from '../watch/state-store.ts';

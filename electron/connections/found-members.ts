@@ -3,7 +3,7 @@
  * their own, so that an export or an import never carries an address that the user has not seen.
  */
 import { z } from 'zod';
-import { formatVersions } from '../../member/base/format-version.ts';
+import { formatVersions } from '../../member/base/files/format-version.ts';
 import { foundMember, type ConnectionSettings, type FoundMember } from '../contract/connections.ts';
 import { savedJson } from '../system/saved-file.ts';
 import { writeWhole } from '../system/write-whole.ts';

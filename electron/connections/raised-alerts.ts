@@ -1,5 +1,5 @@
 /** Reads `chronograf.alerts` in pieces, so that no query burdens InfluxDB. */
-import { ok, type Result } from '../../member/base/result.ts';
+import { ok, type Result } from '../../member/base/errors/result.ts';
 import { raisedEvent, type RaisedPiece, type RaisedQuestion } from '../contract/raised-alerts.ts';
 import type { AskInflux } from '../watch/subscriptions.ts';
 

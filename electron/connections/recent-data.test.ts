@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { fetchInfluxSource } from '../deploy/server/influx-access.ts';
 import { retryingClient } from '../watch/api-transport.ts';
 import { recentInInflux } from '../lab/data/influx-recent.ts';

@@ -1,5 +1,5 @@
 /** Reads from the InfluxDB of a remote cluster, by the connection's route. */
-import { err, type Result } from '../../member/base/result.ts';
+import { err, type Result } from '../../member/base/errors/result.ts';
 import { chooseInflux, type InfluxAccess, type InfluxSource } from '../deploy/server/influx-access.ts';
 import { askInflux, withoutLogin, type AskInflux } from '../watch/subscriptions.ts';
 import { agentFor, type Detour } from './access.ts';

@@ -3,7 +3,7 @@ import { createServer, get } from 'node:http';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ok } from '../../member/base/result.ts';
+import { ok } from '../../member/base/errors/result.ts';
 import { httpCall } from '../watch/http-call.ts';
 import { MemberEndpoint } from '../watch/member-endpoint.ts';
 import { openRelay } from './relay.ts';

@@ -12,9 +12,9 @@ import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { basePath, previewPath } from '../../member/api/paths.ts';
 import { commandHeader, originalHeader, relayedPath } from '../../member/api/relay.ts';
-import { errorText } from '../../member/base/error-text.ts';
-import type { Result } from '../../member/base/result.ts';
-import { sizeLimits } from '../../member/base/size-limits.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
+import type { Result } from '../../member/base/errors/result.ts';
+import { sizeLimits } from '../../member/base/files/size-limits.ts';
 import type { MemberEndpoint } from '../watch/member-endpoint.ts';
 
 /** A request other than GET, which the relay's owner may send or refuse. */

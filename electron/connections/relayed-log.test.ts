@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { logRisk, relayedUrl } from '../../member/api/relay.ts';
-import { ok } from '../../member/base/result.ts';
+import { ok } from '../../member/base/errors/result.ts';
 import { Connection } from '../../member/cli/client/connection.ts';
 import { logs, watch } from '../../member/cli/kapacitor-commands/logs.ts';
 import { MemberEndpoint } from '../watch/member-endpoint.ts';

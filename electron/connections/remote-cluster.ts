@@ -5,7 +5,7 @@
  */
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import { getCluster, getClusterView } from '../../member/api/routes/cluster.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import type { ApiError, ApiResult, Audit } from '../../member/api/client.ts';
 import type { ReachedMember } from '../deploy/server/reached-member.ts';
 import { ClusterWatch, quickRead, type Noticed } from '../watch/cluster-watch.ts';

@@ -3,7 +3,7 @@
  * that stalls. An original is read only on request (see `log-reading.ts`). Servers stream only new lines, so the latest
  * lines are kept for pages that open later.
  */
-import { maskedText } from '../../member/base/find-secrets.ts';
+import { maskedText } from '../../member/base/secrets/find-secrets.ts';
 import { logReadingLimits, type LogReading, type LogReadingEnd } from '../contract/log-reading.ts';
 import type { LogLine } from '../contract/notices.ts';
 import { LineStream } from '../watch/line-stream.ts';

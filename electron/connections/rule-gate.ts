@@ -1,6 +1,6 @@
 /** The gate for what opening a rule or an alert reads from a connection's InfluxDB (app.md#what-it-reads). */
-import { err } from '../../member/base/result.ts';
-import { ruleBudget } from '../../member/base/rule-view.ts';
+import { err } from '../../member/base/errors/result.ts';
+import { ruleBudget } from '../../member/base/rules/rule-view.ts';
 import type { AskInflux } from '../watch/subscriptions.ts';
 
 interface Switch {

@@ -1,5 +1,5 @@
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { fetchFiring, originalsText } from '../command/originals-text.ts';
+import { fetchFiring, originalsText } from '../command/run-lab/originals-text.ts';
 import { aConnection } from '../contract/testing/states.ts';
 import { outlookOf } from '../contract/verdict/failover-outlook.ts';
 import { verdictOf, verdictText } from '../contract/verdict/verdict.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { expect, onTestFinished, test } from 'vitest';
-import { err, ok } from '../../member/base/result.ts';
+import { err, ok } from '../../member/base/errors/result.ts';
 import { aConnection } from '../contract/testing/states.ts';
 import { checkTerminalRules, rulesVariable } from './terminal-rules.ts';
 

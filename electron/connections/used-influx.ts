@@ -2,8 +2,8 @@
 import { isUnavailable, type ApiClient } from '../../member/api/client.ts';
 import { getInfluxConfig, subscriptionOptions } from '../../member/api/routes/config.ts';
 import type { ResponseTo } from '../../member/api/routes/route.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
-import type { Place } from '../../member/base/dbrp-statement.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
+import type { Place } from '../../member/base/rules/dbrp-statement.ts';
 import { couldNotCheck } from '../deploy/server/read-failure.ts';
 import { subscribes, type InfluxSections } from '../contract/influx-sections.ts';
 import { defaultInflux, influxAt, seenFromHere, type InfluxSource } from '../deploy/server/influx-access.ts';

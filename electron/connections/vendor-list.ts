@@ -6,7 +6,7 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
-import { ok } from '../../member/base/result.ts';
+import { ok } from '../../member/base/errors/result.ts';
 import type { MemberEndpoint } from '../watch/member-endpoint.ts';
 import { openRelay, refusal } from './relay.ts';
 

@@ -3,7 +3,7 @@
  * headline, the map, the trace and the lessons all read it, so they can't contradict each other. It claims only what a
  * member has reported or the inbox has got. `e2e/window-judge` checks it against a simulated receiver.
  */
-import { otherAlertText } from '../../member/base/other-alert.ts';
+import { otherAlertText } from '../../member/base/alerts/other-alert.ts';
 import { publishedAt } from './alert-times.ts';
 import { isTakeover, turnsOf, type Waiting } from './alert-turns.ts';
 import { dropReasonText, handlerResults, isRetried, type HandlerResult } from './handler-results.ts';

@@ -1,8 +1,8 @@
 /** Hands the responses that the host has passed on to the API's client, and turns its errors into the host's. */
 import { parseResponse, type ApiResult } from '../../member/api/client.ts';
 import type { ApiRequest, ReadRequest } from '../../member/api/routes/route.ts';
-import { maskedText } from '../../member/base/find-secrets.ts';
-import { err, type Result } from '../../member/base/result.ts';
+import { maskedText } from '../../member/base/secrets/find-secrets.ts';
+import { err, type Result } from '../../member/base/errors/result.ts';
 import type { ApiAnswer, HostError } from './requests.ts';
 
 /** Reads from one member. */

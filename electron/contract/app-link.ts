@@ -4,7 +4,7 @@
  * For safety, a link can only select what to show, and all its parts are validated.
  */
 import { z } from 'zod';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 
 export const linkScheme = 'kapacitor-lab:';
 const longestLink = 2_048;

@@ -1,6 +1,6 @@
 /** Sums up the changes of level in a backtest, for the command line and the window (backtest.md). */
 import type { BacktestNotice, LevelChange } from '../../member/api/backtest.ts';
-import { lengthText } from '../../member/base/duration.ts';
+import { lengthText } from '../../member/base/time/duration.ts';
 
 export type Version = LevelChange['version'];
 export type PerVersion<T> = Readonly<Record<Version, T>>;

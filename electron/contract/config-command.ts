@@ -2,9 +2,9 @@
  * Converts changes to a member's configuration into the arguments of `kapacitor-lab config MEMBER KEY=VALUE …`, and
  * back. `KEY` without a value resets the option to its default.
  */
-import { err, ok, type Result } from '../../member/base/result.ts';
-import { maskedText } from '../../member/base/find-secrets.ts';
-import type { TomlChange } from '../../member/base/toml-text.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
+import { maskedText } from '../../member/base/secrets/find-secrets.ts';
+import type { TomlChange } from '../../member/base/config/toml-text.ts';
 import { shellWord } from './shell-word.ts';
 
 /**

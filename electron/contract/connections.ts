@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { skippedTrial } from '../../member/api/trial.ts';
 import { acknowledgementsPath } from '../../member/api/paths.ts';
-import { fewNames } from '../../member/base/few-names.ts';
+import { fewNames } from '../../member/base/text/few-names.ts';
 
 /** Also used as the name of the connection's tab, so it must differ from the names of all labs. */
 export const connectionName = z

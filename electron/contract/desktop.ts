@@ -3,7 +3,7 @@
  * notifications. The preload script provides `Desktop` as `window.desktop`, which is not available in a browser.
  */
 import { z } from 'zod';
-import type { Result } from '../../member/base/result.ts';
+import type { Result } from '../../member/base/errors/result.ts';
 import type { Place } from './app-link.ts';
 
 /** Something that the page can do now. The menu decides by the ID whether and where to show it. */

@@ -4,7 +4,7 @@
  *
  * Invariant: `withDifference(before, differenceOf(before, after))` equals `after`.
  */
-import { isObject } from '../../member/base/shape.ts';
+import { isObject } from '../../member/base/values/shape.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 interface JsonObject {

@@ -1,6 +1,6 @@
 /** The part of a profile that makes it an exercise (guides/exercises.md). */
 import { z } from 'zod';
-import { parseGoDuration } from '../../member/base/duration.ts';
+import { parseGoDuration } from '../../member/base/time/duration.ts';
 
 export const msOf = (duration: string): number => Number(parseGoDuration(duration) ?? 0n) / 1e6;
 export const hintList = z.array(z.string().min(1).max(1_000)).default([]);

@@ -4,7 +4,7 @@
  * use this format.
  */
 import { z } from 'zod';
-import { formatVersions } from '../../member/base/format-version.ts';
+import { formatVersions } from '../../member/base/files/format-version.ts';
 import type { Difference } from './difference.ts';
 import type { LogLine } from './notices.ts';
 import type { HostState } from './state.ts';

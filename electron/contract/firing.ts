@@ -6,10 +6,10 @@ import type { FiringAlert, RefusedRecoveries } from '../../member/api/firing.ts'
 import { slashCause } from '../../member/api/odd-entries.ts';
 import { listFiring } from '../../member/api/routes/alerts.ts';
 import { listEvents, listTopics } from '../../member/api/routes/topics.ts';
-import { parseGoDuration } from '../../member/base/duration.ts';
-import { fewNames } from '../../member/base/few-names.ts';
-import { ok, type Result } from '../../member/base/result.ts';
-import { taskOfTopic } from '../../member/base/script-topic.ts';
+import { parseGoDuration } from '../../member/base/time/duration.ts';
+import { fewNames } from '../../member/base/text/few-names.ts';
+import { ok, type Result } from '../../member/base/errors/result.ts';
+import { taskOfTopic } from '../../member/base/rules/script-topic.ts';
 import type { Get } from './api-answers.ts';
 import type { HostError } from './requests.ts';
 

@@ -1,7 +1,7 @@
 /** How far a copy has come in following production's data (rollout.md). */
 import { z } from 'zod';
 import { followCost, type FollowCost } from '../../member/api/follow.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 
 export const following = z.object({
   /** InfluxDB's address, without a login. */

@@ -1,5 +1,5 @@
 /** What became of an event at each of its handlers (rule D18). The host and the page share this, so that they agree. */
-import type { DropReason } from '../../member/base/observation.ts';
+import type { DropReason } from '../../member/base/cores/observation.ts';
 import type { AlertRecord, AlertStep } from './state.ts';
 import { readDroppedNote, readHandlerNote } from './step-notes.ts';
 

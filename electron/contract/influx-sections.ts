@@ -1,8 +1,8 @@
 /** What a copy knows of production's `[[influxdb]]` sections. It includes neither addresses nor logins. */
 import { z } from 'zod';
 import { subscriptionOptions } from '../../member/api/routes/config.ts';
-import type { Place } from '../../member/base/dbrp-statement.ts';
-import { ownOf } from '../../member/base/own-members.ts';
+import type { Place } from '../../member/base/rules/dbrp-statement.ts';
+import { ownOf } from '../../member/base/values/own-members.ts';
 
 /** `clusters` has each name under which a script reaches this section's server. The default one is empty. */
 export const influxSections = z.array(subscriptionOptions.extend({ clusters: z.array(z.string()) }));

@@ -1,7 +1,7 @@
 /** A wrong clock and missing data on one member, with the command line and the words for each. */
 import { z } from 'zod';
 import type { MemberFaults } from '../../member/api/member-faults.ts';
-import { formatGoDuration, lengthText } from '../../member/base/duration.ts';
+import { formatGoDuration, lengthText } from '../../member/base/time/duration.ts';
 import type { ActiveFault } from './state.ts';
 
 export const memberFaultKinds = ['clock', 'no-data'] as const;

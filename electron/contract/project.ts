@@ -1,7 +1,7 @@
 /** A folder of scripts that a lab follows (projects.md). */
 import { z } from 'zod';
 import { ignoredFile, projectFile } from '../../member/api/project.ts';
-import { sizeLimits } from '../../member/base/size-limits.ts';
+import { sizeLimits } from '../../member/base/files/size-limits.ts';
 
 const followedFile = projectFile.extend({
   /** The members that have what this file says now. */

@@ -8,7 +8,7 @@ import { followCost, followSource } from '../../member/api/follow.ts';
 import { latestPoint } from '../../member/api/lab-store.ts';
 import { linkSettings } from '../../member/api/link-settings.ts';
 import { editTrialJob, trialResults } from '../../member/api/trial.ts';
-import { sizeLimits } from '../../member/base/size-limits.ts';
+import { sizeLimits } from '../../member/base/files/size-limits.ts';
 import { call, nothing } from './call.ts';
 import {
   alignedItem,

@@ -1,5 +1,5 @@
 /** Switches `[alert] share-script-handlers` and `[cluster] share-tasks` in the file of a lab's member. */
-import { tomlChanges, withTomlChange } from '../../member/base/toml-text.ts';
+import { tomlChanges, withTomlChange } from '../../member/base/config/toml-text.ts';
 import type { MemberConfigFile } from './configuration.ts';
 
 const path = 'alert.share-script-handlers';

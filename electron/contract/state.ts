@@ -14,7 +14,7 @@ import { memberFaultKinds } from './member-faults.ts';
 import { incidentSpan, span } from './sample-data.ts';
 import { mark } from './marks.ts';
 import { stirRun } from './stir.ts';
-import { dropReasons } from '../../member/base/observation.ts';
+import { dropReasons } from '../../member/base/cores/observation.ts';
 import { shownReport } from './verdict/report.ts';
 import { survey } from './survey.ts';
 

@@ -1,7 +1,7 @@
 /** Decides which open alerts no task can end any more after a change. This module has no side effects. */
 import type { FiringAlert } from '../../member/api/firing.ts';
-import { inlineTopicName, taskOfTopic } from '../../member/base/script-topic.ts';
-import { fitsPieces } from '../../member/base/text-search.ts';
+import { inlineTopicName, taskOfTopic } from '../../member/base/rules/script-topic.ts';
+import { fitsPieces } from '../../member/base/text/text-search.ts';
 import { alertsIn, topicsIn, type IdPart, type Outline } from '../../member/health/routes/outline.ts';
 
 export interface Outlined {

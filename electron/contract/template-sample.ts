@@ -1,5 +1,5 @@
 /** Chooses the tasks that stand for a changed template in a trial. This module has no side effects. */
-import { grouped } from '../../member/base/grouped.ts';
+import { grouped } from '../../member/base/values/grouped.ts';
 
 interface TemplateTask {
   readonly id: string;

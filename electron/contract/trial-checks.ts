@@ -1,8 +1,8 @@
 /** Turns the results of a trial into the lines of a review, and decides which of them block. This module has no side effects. */
 import type { AlertEvidence, SkippedTrial, TaskTrial, TrialResult } from '../../member/api/trial.ts';
-import { ignoredRules } from '../../member/base/check-ignore.ts';
-import { settingsFile } from '../../member/base/project-files.ts';
-import { hasInOrder } from '../../member/base/text-search.ts';
+import { ignoredRules } from './check-ignore.ts';
+import { settingsFile } from '../../member/base/files/project-files.ts';
+import { hasInOrder } from '../../member/base/text/text-search.ts';
 import type { RolloutCheck } from './connections.ts';
 
 export interface TrialPolicy {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ok } from '../../member/base/result.ts';
+import { ok } from '../../member/base/errors/result.ts';
 import { compareContents } from './align.ts';
 
 const file = '/etc/kapacitor/load/tasks/disk.tick';

@@ -1,5 +1,5 @@
 /** What a comparison finds, and what the writer carries out. */
-import { optionPart } from '../../member/base/option-path.ts';
+import { optionPart } from '../contract/option-path.ts';
 import type { Hidden } from '../../member/api/client.ts';
 import { canRollOut, type DefinitionName, type RolloutChange, type RolloutCheck } from '../contract/connections.ts';
 import { isHandler, keyOfName, nameOfDefinition, textsIn, type Definition } from './definition.ts';

@@ -3,7 +3,7 @@
  * `folder/project-changes.ts` (the files win), `lab/merge.ts` (edits are merged) and `write/copy.ts` (nothing is lost).
  * This module has no side effects.
  */
-import type { Result } from '../../member/base/result.ts';
+import type { Result } from '../../member/base/errors/result.ts';
 import type { DefinitionName } from '../contract/connections.ts';
 import { errorCheck, type Change, type Member, type Step } from './change.ts';
 import {

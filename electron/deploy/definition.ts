@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { TaskFields } from '../../member/api/routes/tasks.ts';
 import type { HandlerFields } from '../../member/api/routes/topics.ts';
-import { declaresDatabases } from '../../member/base/dbrp-statement.ts';
-import { isObject } from '../../member/base/shape.ts';
+import { declaresDatabases } from '../../member/base/rules/dbrp-statement.ts';
+import { isObject } from '../../member/base/values/shape.ts';
 import { isSameName, type DefinitionName } from '../contract/connections.ts';
 import { withoutSecrets } from './secrets.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition, TemplateDefinition } from './server/definitions.ts';

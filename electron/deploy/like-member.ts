@@ -1,6 +1,6 @@
 /** Compares all members with one of them, whose tasks and templates win. This module has no side effects. */
-import { belongsAt } from '../../member/base/placement.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { belongsAt } from '../../member/base/cluster/placement.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { itemName } from '../contract/alignment.ts';
 import type { DefinitionName } from '../contract/connections.ts';
 import type { Change, Member } from './change.ts';

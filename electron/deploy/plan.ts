@@ -1,7 +1,7 @@
 /** Plans the way from a project folder to a cluster. Only GET requests are sent. */
 import type { ProjectRequest } from '../../member/api/project.ts';
 import { getCluster, type ClusterBody } from '../../member/api/routes/cluster.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { isWarningCode, warningKinds } from '../../member/health/warnings/warnings.ts';
 import type { Programs } from '../system/programs.ts';
 import { withLeftOverTasks } from './checks/left-over-tasks.ts';

@@ -1,8 +1,8 @@
 /** Prepares changes for the user to review, and checks that a rollout applies exactly what was reviewed. */
 import { createHmac, randomBytes } from 'node:crypto';
-import { placeholder } from '../../member/base/find-secrets.ts';
-import { hideSecrets } from '../../member/base/hide-secrets.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { placeholder } from '../../member/base/secrets/find-secrets.ts';
+import { hideSecrets } from '../../member/base/secrets/hide-secrets.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { isSameName, type RolloutChange } from '../contract/connections.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import { hiddenIn, type Change } from './change.ts';

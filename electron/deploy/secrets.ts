@@ -7,10 +7,10 @@ import {
   variableCleaner,
   withPlaceholder,
   type Replace,
-} from '../../member/base/find-secrets.ts';
-import { splitOptionPath } from '../../member/base/option-path.ts';
-import { ownOf } from '../../member/base/own-members.ts';
-import { isObject } from '../../member/base/shape.ts';
+} from '../../member/base/secrets/find-secrets.ts';
+import { splitOptionPath } from '../contract/option-path.ts';
+import { ownOf } from '../../member/base/values/own-members.ts';
+import { isObject } from '../../member/base/values/shape.ts';
 import type { Definitions, HandlerDefinition, TaskDefinition } from './server/definitions.ts';
 
 export interface CleanDefinitions {

@@ -2,7 +2,7 @@
  * With `[cluster] share-tasks`, a save on one member changes all. This decides which single write takes the place of the
  * members' steps, and blocks what can't be done that way. It has no side effects.
  */
-import { fewNames } from '../../member/base/few-names.ts';
+import { fewNames } from '../../member/base/text/few-names.ts';
 import { canRollOut } from '../contract/connections.ts';
 import { errorCheck, noteCheck, withChecks, type Change, type Member, type Step } from './change.ts';
 import { versionFinder, type MemberVersion } from './compare.ts';

@@ -1,5 +1,5 @@
 /** Keeps a template and its tasks consistent within a set of changes. This module has no side effects. */
-import { fewNames } from '../../member/base/few-names.ts';
+import { fewNames } from '../../member/base/text/few-names.ts';
 import { isSameName, type DefinitionName, type RolloutCheck } from '../contract/connections.ts';
 import { errorCheck, noteCheck, withChecks, type Change, type Member, type Step } from './change.ts';
 import { isTask, keyOfName, findDefinition, nameOfDefinition, type Definition } from './definition.ts';

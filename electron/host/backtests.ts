@@ -11,7 +11,7 @@ import {
   type ProjectJob,
 } from '../../member/api/backtest.ts';
 import { trialResults, type TrialJob } from '../../member/api/trial.ts';
-import { parseJson } from '../../member/base/text-checks.ts';
+import { parseJson } from '../../member/base/files/text-checks.ts';
 import type { Detour } from '../connections/access.ts';
 import { runForOutput } from '../lab/processes/run-program.ts';
 import { childEnvironment } from '../system/child-environment.ts';

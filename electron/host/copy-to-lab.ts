@@ -2,9 +2,9 @@
  * Copies definitions and alert services, without their secrets, from a remote cluster into a lab. The lab sends all its
  * alerts to its own inbox.
  */
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import type { Outline } from '../../member/health/routes/outline.ts';
-import { isFromChronograf, ruleNameOf } from '../../member/base/rule-name.ts';
+import { isFromChronograf, ruleNameOf } from '../../member/base/rules/rule-name.ts';
 import type { ClusterContents, CopyName, CopyResult } from '../contract/connections.ts';
 import { withSharing } from '../contract/script-sharing.ts';
 import type { LabPlan } from '../contract/state.ts';

@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorText } from '../../member/base/error-text.ts';
-import { isObject } from '../../member/base/shape.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
+import { isObject } from '../../member/base/values/shape.ts';
 import { labFiles, readPlan } from '../lab/storage/lab-files.ts';
 import { savedJson } from '../system/saved-file.ts';
 import { writeWhole } from '../system/write-whole.ts';

@@ -1,7 +1,7 @@
 /**
  * An expected error, thrown while the host handles a call from the UI. It is caught and returned as that call's error.
  */
-import type { Result } from '../../member/base/result.ts';
+import type { Result } from '../../member/base/errors/result.ts';
 import type { ErrorCode } from '../contract/requests.ts';
 import type { LabError } from '../lab/lab-error.ts';
 

@@ -2,7 +2,7 @@
  * Assembles a host: the lab, its scenarios, the handlers for the page's requests, and the control socket that exists
  * while the lab runs.
  */
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import type { HostState } from '../contract/state.ts';
 import { Lab } from '../lab/lab.ts';
 import type { Release } from '../lab/lab-setup.ts';

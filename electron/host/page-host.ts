@@ -4,8 +4,8 @@
  */
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { errorText } from '../../member/base/error-text.ts';
-import { ok, type Result } from '../../member/base/result.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
+import { ok, type Result } from '../../member/base/errors/result.ts';
 import { windowLink } from '../contract/bridge.ts';
 import type { WindowCalls } from '../contract/requests.ts';
 import type { ConnectionSettings } from '../contract/connections.ts';

@@ -1,7 +1,7 @@
 /** The terminals' shell on Windows. The commands that the window offers to copy are quoted for it (shell-word.ts). */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { terminalCompletion } from '../../member/base/completion.ts';
+import { terminalCompletion } from '../../member/base/commands/completion.ts';
 
 /**
  * Runs when the shell starts. `$KAPACITOR_URL` and `curl` get the meaning that they have in the manual's commands.

@@ -2,8 +2,8 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { type ViewAnswer } from '../../member/base/rule-view.ts';
-import { parseJson } from '../../member/base/text-checks.ts';
+import { type ViewAnswer } from '../../member/base/rules/rule-view.ts';
+import { parseJson } from '../../member/base/files/text-checks.ts';
 import type { Detour } from '../connections/access.ts';
 import { childEnvironment } from '../system/child-environment.ts';
 import { viewAnswer, type ViewJob } from '../../member/api/rule-view.ts';

@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, realpath, rm } from 'node:fs/promises';
 import { join, resolve, sep } from 'node:path';
-import { errorText } from '../../member/base/error-text.ts';
-import { settingsFile } from '../../member/base/project-files.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
+import { settingsFile } from '../../member/base/files/project-files.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { ConnectionRegistry } from '../connections/connection-registry.ts';
 import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
 import { readProjectRecord } from '../lab/project/project-record.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { TerminalNotice } from '../contract/notices.ts';
 import { processLetter } from '../lab/processes/process-start.ts';
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 import { Terminals } from './terminals.ts';
 
 let dir = '';

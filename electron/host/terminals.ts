@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { type IPty, spawn } from '@lydell/node-pty';
-import { terminalCompletion } from '../../member/base/completion.ts';
+import { terminalCompletion } from '../../member/base/commands/completion.ts';
 import type { TerminalNotice } from '../contract/notices.ts';
 import { childEnvironment } from '../system/child-environment.ts';
 import type { WatchdogLink } from '../lab/processes/watchdog-link.ts';

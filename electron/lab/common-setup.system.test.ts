@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { withTomlChange } from '../../member/base/toml-text.ts';
+import { withTomlChange } from '../../member/base/config/toml-text.ts';
 import { findPrograms } from '../system/programs.ts';
 import { Lab } from './lab.ts';
 import { labFiles } from './storage/lab-files.ts';

@@ -1,7 +1,7 @@
 /** Reads, validates and replaces each lab member's kapacitor.conf. */
 import { isDeepStrictEqual } from 'node:util';
-import { err, ok, type Result } from '../../member/base/result.ts';
-import { tomlChanges, tomlEntries, tomlEntry } from '../../member/base/toml-text.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
+import { tomlChanges, tomlEntries, tomlEntry } from '../../member/base/config/toml-text.ts';
 import { explainConfig, optionAt, withOverrides } from '../../member/config/config.ts';
 import { getConfig } from '../../member/api/routes/config.ts';
 import { writeWhole } from '../system/write-whole.ts';

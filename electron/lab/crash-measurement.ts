@@ -1,5 +1,5 @@
 /** Measures a failover: crashes a topic's first owner just as an alert arrives, and times what the others do. */
-import { ok, type Result } from '../../member/base/result.ts';
+import { ok, type Result } from '../../member/base/errors/result.ts';
 import { memberState } from '../watch/member-state.ts';
 import { type Measurement } from '../contract/configuration.ts';
 import { sendTestAlert } from './test-alert.ts';

@@ -1,5 +1,5 @@
 /** Checks the tasks of a lab that runs another program than the bundled member (`--engine`). */
-import { ok } from '../../member/base/result.ts';
+import { ok } from '../../member/base/errors/result.ts';
 import { Surveys } from '../connections/surveys.ts';
 import { memberState } from '../watch/member-state.ts';
 import { endpointOf, type LabContext } from './lab-context.ts';

@@ -5,7 +5,7 @@
  */
 import { execFile } from 'node:child_process';
 import { addMember, getCluster } from '../../member/api/routes/cluster.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { apiOf, clientOf, membersAgree, runningMembers, type LabContext } from './lab-context.ts';
 import { memberState } from '../watch/member-state.ts';
 import { foreignControl } from './processes/member-processes.ts';

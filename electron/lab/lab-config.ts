@@ -1,5 +1,5 @@
 /** Reads, changes, measures and compares the configuration of a lab's members. */
-import { ok, type Result } from '../../member/base/result.ts';
+import { ok, type Result } from '../../member/base/errors/result.ts';
 import { measureCommand } from '../contract/config-command.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import { inSequence } from '../contract/shell-word.ts';

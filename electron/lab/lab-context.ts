@@ -1,6 +1,6 @@
 /** The context shared by all parts of a lab: its plan, state, processes and journal. */
 import type { ApiClient } from '../../member/api/client.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { loadConfig } from '../../member/config/config.ts';
 import { isInboxFault } from '../contract/inbox-faults.ts';
 import { isMemberFault } from '../contract/member-faults.ts';

@@ -1,4 +1,4 @@
-import type { Result } from '../../member/base/result.ts';
+import type { Result } from '../../member/base/errors/result.ts';
 import type { StateStore } from '../watch/state-store.ts';
 import type { LabError } from './lab-error.ts';
 import type { Plan } from './provisioning/plan.ts';

@@ -1,5 +1,5 @@
 /** Adds and removes a lab's members, and calls their HTTP API. */
-import { ok, type Result } from '../../member/base/result.ts';
+import { ok, type Result } from '../../member/base/errors/result.ts';
 import type { LeftSubscription } from '../contract/requests.ts';
 import { fetchCommonSetup, type CommonSetup } from './common-setup.ts';
 import { endpointOf } from './lab-context.ts';

@@ -1,5 +1,5 @@
 /** What a host provides when it creates a lab. */
-import type { Result } from '../../member/base/result.ts';
+import type { Result } from '../../member/base/errors/result.ts';
 import type { HostState } from '../contract/state.ts';
 import type { PlanOptions } from './provisioning/plan.ts';
 import type { Programs } from '../system/programs.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { httpCall } from '../watch/http-call.ts';
 import { memberState } from '../watch/member-state.ts';
 import { hasInfluxd, startInfluxd } from '../../member/daemon/testing/influxd-process.ts';
@@ -18,14 +18,16 @@ import type { Programs } from '../system/programs.ts';
 import { bundled } from './testing/bundle.ts';
 import { bundledScenarios } from './scenarios/bundled-scenarios.ts';
 import { ScenarioPlayer } from './scenarios/scenario-player.ts';
-import { until } from '../../member/shell/testing/until.ts';
+import { until } from '../../member/io/testing/until.ts';
 import type { HostState } from '../contract/state.ts';
 import { healthyLink } from '../../member/api/link-settings.ts';
 
 let programs: Programs;
 beforeAll(async () => {
   const [kapacitord, watchdog, labStore] = await Promise.all(
-    ['electron/lab/testing/fake-member.ts', 'electron/watchdog.ts', 'member/cli/lab-store.ts'].map(bundled),
+    ['electron/lab/testing/fake-member.ts', 'electron/watchdog.ts', 'electron/authoring/programs/lab-store.ts'].map(
+      bundled,
+    ),
   );
   const resources = fileURLToPath(new URL('../../resources', import.meta.url));
   programs = {

@@ -3,8 +3,8 @@
  * the state that pages and command-line programs subscribe to. Every modifying action is recorded along with its
  * equivalent command line.
  */
-import { isErrorOf } from '../../member/base/error-words.ts';
-import { ok, type Result } from '../../member/base/result.ts';
+import { isErrorOf } from '../../member/base/errors/error-words.ts';
+import { ok, type Result } from '../../member/base/errors/result.ts';
 import { readExercise, type SavedExercise } from './exercise/exercise-file.ts';
 import { LabExercise } from './exercise/lab-exercise.ts';
 import { planShown, updateLab } from './lab-context.ts';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { ok } from '../../member/base/result.ts';
+import { ok } from '../../member/base/errors/result.ts';
 import { applyConfig, readConfig } from './configuration.ts';
 import { failure } from './lab-error.ts';
 import { measure } from './measurement.ts';

@@ -1,6 +1,6 @@
 /** Adds a member to a running lab and to its cluster, or removes one from both. */
 import { removeMember as removeFromCluster } from '../../member/api/routes/cluster.ts';
-import { ok, type Result } from '../../member/base/result.ts';
+import { ok, type Result } from '../../member/base/errors/result.ts';
 import type { LeftSubscription } from '../contract/requests.ts';
 import { enableCommonTasks, saveCommonSetup, writeCommonOptions, type CommonSetup } from './common-setup.ts';
 import { defineSamples } from './data/define-samples.ts';

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { ignoredLines } from '../../member/api/ignored-lines.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import type { Definitions } from '../deploy/server/definitions.ts';
 import { retryingClient } from '../watch/api-transport.ts';
 import { fetchCheckTarget } from '../deploy/server/script-sharing.ts';

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { bytecodeVariable, faultsVariable, linksVariable, storeVariable } from '../../member/api/private-channel.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import type { InboxPage } from '../contract/inbox.ts';
 import { writeWhole } from '../system/write-whole.ts';
 import { causeOf } from './faults/duplicate-cause.ts';

@@ -1,5 +1,5 @@
 /** The steps that start a lab, in their order. The page shows each step's progress, and why one has failed. */
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { pointsPerSecond } from '../contract/sample-data.ts';
 import { clusterIdOf } from '../contract/state.ts';
 import { defineSamples } from './data/define-samples.ts';

@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto';
 import type { ApiClient, ApiResult } from '../../member/api/client.ts';
 import { deleteTask } from '../../member/api/routes/tasks.ts';
 import { clearEvent } from '../../member/api/routes/topics.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import type { MemberEndpoint } from '../watch/member-endpoint.ts';
 import { defineMissingTask } from './data/define-missing.ts';
 

@@ -5,7 +5,7 @@
 import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { dirname, resolve, sep } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
-import { listZip } from '../../member/base/zip-directory.ts';
+import { listZip } from '../../member/base/files/zip-directory.ts';
 
 const typeBits = 0o170000;
 const linkType = 0o120000;

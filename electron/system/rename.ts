@@ -1,6 +1,6 @@
 import { rename as renameOnce } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
-import { retryWhileHeld } from '../../member/base/held-file.ts';
+import { retryWhileHeld } from '../../member/base/files/held-file.ts';
 
 /** Use this instead of Node's `rename`. On Windows, it waits while a virus scanner has the file open. */
 export function rename(from: string, to: string): Promise<void> {

@@ -1,11 +1,11 @@
 /** Reads the files that the app saves for itself. People edit and restore these too, so they are decoded like any other. */
 import fs from 'node:fs';
 import { text } from 'node:stream/consumers';
-import { errorText } from '../../member/base/error-text.ts';
-import { formatVersions, newerFile } from '../../member/base/format-version.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
-import { parseJson } from '../../member/base/text-checks.ts';
-import { readTextFile } from '../../member/base/text-file.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
+import { formatVersions, newerFile } from '../../member/base/files/format-version.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
+import { parseJson } from '../../member/base/files/text-checks.ts';
+import { readTextFile } from '../../member/base/files/text-file.ts';
 
 type Format = keyof typeof formatVersions;
 

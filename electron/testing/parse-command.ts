@@ -1,6 +1,6 @@
-import { ok } from '../../member/base/result.ts';
+import { ok } from '../../member/base/errors/result.ts';
 import { parseLine } from '../command/command-line.ts';
-import type { Variables } from '../command/options.ts';
+import type { Variables } from '../command/arguments/options.ts';
 
 /** The order that a command line gives to its command. */
 export function parseCommand(line: readonly string[], variables: Variables = {}) {

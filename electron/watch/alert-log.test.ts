@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { present } from '../../member/base/assert.ts';
-import type { StampedObservation } from '../../member/base/observation.ts';
+import { present } from '../../member/base/errors/assert.ts';
+import type { StampedObservation } from '../../member/base/cores/observation.ts';
 import { accountOf, fateOf, obstacleOf } from '../contract/alert-account.ts';
 import type { AlertRecord } from '../contract/state.ts';
 import { AlertLog, type InboxDelivery } from './alert-log.ts';

@@ -5,8 +5,8 @@
  *
  * A delivery often arrives before the observations that explain it, so it is held back briefly.
  */
-import type { StampedObservation } from '../../member/base/observation.ts';
-import { taskOfTopic } from '../../member/base/script-topic.ts';
+import type { StampedObservation } from '../../member/base/cores/observation.ts';
+import { taskOfTopic } from '../../member/base/rules/script-topic.ts';
 import { fateOf, holdOf } from '../contract/alert-account.ts';
 import { latencyOf, publishedAt } from '../contract/alert-times.ts';
 import type { AlertRecord, AlertStep, LevelName } from '../contract/state.ts';

@@ -1,6 +1,6 @@
 /** Turns the members' observations about one event into the steps of its record. */
-import { preciseText } from '../../member/base/duration.ts';
-import type { EventRef, StampedObservation } from '../../member/base/observation.ts';
+import { preciseText } from '../../member/base/time/duration.ts';
+import type { EventRef, StampedObservation } from '../../member/base/cores/observation.ts';
 import type { AlertStep } from '../contract/state.ts';
 import {
   askingNote,

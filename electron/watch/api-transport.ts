@@ -10,7 +10,7 @@ import {
 } from '../../member/api/client.ts';
 import { basePath } from '../../member/api/paths.ts';
 import type { ApiRequest } from '../../member/api/routes/route.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { httpCall, type Access, type HttpCall } from './http-call.ts';
 
 export type ApiAccess = Access & Pick<HttpCall, 'skipVerify' | 'timeoutMs'> & { readonly audit?: Audit };

@@ -2,7 +2,7 @@ import { createServer, type Server, type ServerResponse } from 'node:http';
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
-import type { StampedObservation } from '../../member/base/observation.ts';
+import type { StampedObservation } from '../../member/base/cores/observation.ts';
 import { hostState, labMemberState } from '../testing/states.ts';
 import { ClusterWatch } from './cluster-watch.ts';
 import { StateStore } from './state-store.ts';

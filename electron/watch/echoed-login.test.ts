@@ -2,10 +2,10 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { expect, onTestFinished, test } from 'vitest';
-import { InfluxReader } from '../../member/authoring/shell/backtest/influx-reader.ts';
+import { InfluxReader } from '../authoring/io/backtest/influx-reader.ts';
 import { Connection } from '../../member/cli/client/connection.ts';
-import { createInfluxClient } from '../../member/shell/influx/influx-client.ts';
-import { createHttpSender } from '../../member/shell/outgoing/http-sender.ts';
+import { createInfluxClient } from '../../member/io/influx/influx-client.ts';
+import { createHttpSender } from '../../member/io/outgoing/http-sender.ts';
 import { httpCall } from './http-call.ts';
 import { askInflux } from './subscriptions.ts';
 

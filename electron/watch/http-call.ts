@@ -6,9 +6,9 @@ import { type Agent, type ClientRequest, type IncomingHttpHeaders, type Incoming
 import { request as secureRequest } from 'node:https';
 import type { Socket } from 'node:net';
 import { gunzip } from 'node:zlib';
-import { errorText } from '../../member/base/error-text.ts';
-import { hideSent, type SentRequest } from '../../member/base/hide-sent.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
+import { hideSent, type SentRequest } from '../../member/base/secrets/hide-sent.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { systemAuthorities } from './authorities.ts';
 
 export interface HttpAnswer {

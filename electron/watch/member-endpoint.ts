@@ -3,7 +3,7 @@ import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { ApiClient } from '../../member/api/client.ts';
 import { basePath, clusterPath, pingPath, previewPath } from '../../member/api/paths.ts';
 import { withQuery } from '../../member/api/routes/route.ts';
-import type { Result } from '../../member/base/result.ts';
+import type { Result } from '../../member/base/errors/result.ts';
 import { pollingClient } from './api-transport.ts';
 import { httpCall, jsonOf, openRequest, type Access, type HttpAnswer, type HttpCall } from './http-call.ts';
 

@@ -1,7 +1,7 @@
 /** Turns what a member says about itself into the report that the page gets. Has no side effects. */
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import type { MemberReport, WarningRecord } from '../../member/api/member-report.ts';
-import { isTooOld } from '../../member/base/cluster-version.ts';
+import { isTooOld } from '../../member/base/cluster/cluster-version.ts';
 import type { ReportedWarning, ShownReport } from '../contract/verdict/report.ts';
 
 /** A member's answer to `GET /cluster`. */

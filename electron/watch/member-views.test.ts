@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { StampedObservation } from '../../member/base/observation.ts';
+import type { StampedObservation } from '../../member/base/cores/observation.ts';
 import type { LabMember } from '../contract/state.ts';
 import { withClusterView, withObservation } from './member-views.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
 import type { TaskBody } from '../../member/api/routes/tasks.ts';
-import type { StampedObservation } from '../../member/base/observation.ts';
+import type { StampedObservation } from '../../member/base/cores/observation.ts';
 import type { LabMember, LabTask, MemberView, TopicOwners } from '../contract/state.ts';
 import { levelOf } from './alert-log.ts';
 import { instantMs } from './instant.ts';

@@ -3,7 +3,7 @@
  * number. If the member has restarted, the numbers start over.
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
-import type { StampedObservation } from '../../member/base/observation.ts';
+import type { StampedObservation } from '../../member/base/cores/observation.ts';
 import { LineStream } from './line-stream.ts';
 
 export interface ReadObservation {

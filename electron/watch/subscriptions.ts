@@ -1,10 +1,10 @@
 /** Lists and drops subscriptions on an InfluxDB 1.x server. Only subscriptions that the caller names are dropped. */
 import { z } from 'zod';
-import { mayBeEmpty, withDocumentLines } from '../../member/base/answer-documents.ts';
-import { hideSent } from '../../member/base/hide-sent.ts';
-import { quoteName } from '../../member/base/influx-schema.ts';
+import { mayBeEmpty, withDocumentLines } from '../../member/base/influx/answer-documents.ts';
+import { hideSent } from '../../member/base/secrets/hide-sent.ts';
+import { quoteName } from '../../member/base/influx/influx-schema.ts';
 import { subscriberStatistics } from '../../member/health/dropped-writes.ts';
-import { err, ok, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { httpCall, type Access } from './http-call.ts';
 
 /** What identifies a subscription in InfluxDB. */

@@ -2,8 +2,8 @@
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { z } from 'zod';
-import { errorText } from '../../member/base/error-text.ts';
-import { formatVersions } from '../../member/base/format-version.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
+import { formatVersions } from '../../member/base/files/format-version.ts';
 import { savedJson } from '../system/saved-file.ts';
 import { writeWhole } from '../system/write-whole.ts';
 import { placementSchema } from './window-placement.ts';

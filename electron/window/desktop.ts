@@ -4,7 +4,7 @@
  */
 import { type BrowserWindow, dialog, Menu, nativeTheme } from 'electron';
 import { join } from 'node:path';
-import { errorText } from '../../member/base/error-text.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
 import { readAppLink, type Place } from '../contract/app-link.ts';
 import { windowLink } from '../contract/bridge.ts';
 import type { DesktopAction } from '../contract/desktop.ts';

@@ -1,5 +1,5 @@
 /** Words the question that the app asks before it stops labs or loses work. */
-import { listed } from '../../member/base/few-names.ts';
+import { listed } from '../../member/base/text/few-names.ts';
 
 /** What would end or be lost. */
 export interface Stakes {

@@ -10,7 +10,7 @@ import {
   type BrowserWindowConstructorOptions,
   type Session,
 } from 'electron';
-import { errorText } from '../../member/base/error-text.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
 import { pageUrl } from './app-scheme.ts';
 import { showTextMenu } from './context-menu.ts';
 import { isLabPage, onCallWindowOf } from './on-call-window.ts';

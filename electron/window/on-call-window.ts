@@ -1,7 +1,7 @@
 /** Shows the on-call page of a lab's member in a window of a phone's size. The page gets nothing of the app. */
 import { BrowserWindow, nativeTheme } from 'electron';
-import { errorText } from '../../member/base/error-text.ts';
-import { pagePath } from '../../member/base/page-link.ts';
+import { errorText } from '../../member/base/errors/error-text.ts';
+import { pagePath } from '../../member/base/alerts/page-link.ts';
 
 /** Off Linux, such an address holds the lab's secret. In the system's browser, the process list would show it. */
 export function isLabPage(url: string): boolean {

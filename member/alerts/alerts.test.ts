@@ -5,7 +5,7 @@ import { eventState, topic, topicEvents, topics } from './queries.ts';
 import { A, attempts, Bench, handler, observed, order } from './testing/bench.ts';
 import { publication } from './testing/publications.ts';
 import type { AlertsOutput } from './step/alerts-io.ts';
-import type { JsonValue, StoreRows } from '../base/store.ts';
+import type { JsonValue, StoreRows } from '../base/cores/store.ts';
 
 const at = (second: number): bigint => 1_500_000_000_000_000_000n + BigInt(second) * 1_000_000_000n;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { MemberId } from '../base/ids.ts';
-import type { JsonValue, StoreRows } from '../base/store.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
+import type { JsonValue, StoreRows } from '../base/cores/store.ts';
 import type { AlertsEvent, AlertsOutput, AlertsTable } from './step/alerts-io.ts';
 import { eventKey } from './model/event-key.ts';
 import type { PeerRequest } from './wire/messages.ts';

@@ -1,7 +1,7 @@
 /** `PUT /cluster/carried-alerts`: the alerts that are open on the server that a member takes over from. */
-import { parseGoDuration } from '../base/duration.ts';
-import { parseRfc3339 } from '../base/rfc3339.ts';
-import { list, matching, shape, text, words } from '../base/shape.ts';
+import { parseGoDuration } from '../base/time/duration.ts';
+import { parseRfc3339 } from '../base/time/rfc3339.ts';
+import { list, matching, shape, text, words } from '../base/values/shape.ts';
 
 export type CarriedAlert = {
   readonly topic: string;

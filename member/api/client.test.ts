@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { err, ok } from '../base/result.ts';
+import { err, ok } from '../base/errors/result.ts';
 import { ApiClient } from './client.ts';
 import { getCluster } from './routes/cluster.ts';
 import { createTask, getTask, listTasks } from './routes/tasks.ts';

@@ -2,10 +2,10 @@
  * The client for the HTTP API of a member or an original. It checks each response against its declaration in `routes/`.
  * It does no IO itself: the host and the page each give it a transport.
  */
-import { placeholder } from '../base/find-secrets.ts';
-import { hideSecrets } from '../base/hide-secrets.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { isObject } from '../base/shape.ts';
+import { placeholder } from '../base/secrets/find-secrets.ts';
+import { hideSecrets } from '../base/secrets/hide-secrets.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { isObject } from '../base/values/shape.ts';
 import type { ApiRequest } from './routes/route.ts';
 
 export interface ApiError {

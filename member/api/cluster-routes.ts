@@ -1,5 +1,5 @@
 /** Request and response bodies of the `/kapacitor/v1/cluster` routes (http-api.md#cluster). */
-import type { MemberStatus } from '../base/observation.ts';
+import type { MemberStatus } from '../base/cores/observation.ts';
 
 export type ClusterState = 'uninitialized' | 'initialized';
 

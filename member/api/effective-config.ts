@@ -1,6 +1,6 @@
 /** `GET /config/effective`: the part of a member's configuration that the API can't change. */
 import { z } from 'zod';
-import { isPerMemberOption } from '../base/placement.ts';
+import { isPerMemberOption } from '../base/cluster/placement.ts';
 
 export const effectiveConfig = z.object({
   /** By path, such as `alert.redundancy`, and as written in TOML. Secrets are replaced. */

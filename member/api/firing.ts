@@ -1,6 +1,6 @@
 /** The response to `GET /alerts/firing`: every alert that is not OK, as this member sees it (http-api.md#firing). */
 import { z } from 'zod';
-import { obstacles } from '../base/history-words.ts';
+import { obstacles } from '../base/alerts/history-words.ts';
 
 const firingAlert = z.object({
   topic: z.string(),

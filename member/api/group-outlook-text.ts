@@ -1,5 +1,5 @@
 /** What a group will still send after an acknowledgement, in words, for the page, the window and the command. */
-import { lengthText } from '../base/duration.ts';
+import { lengthText } from '../base/time/duration.ts';
 import type { GroupOutlook } from './silences.ts';
 
 export function outlookText({ id, unreported, reminders, 'held-by': heldBy }: GroupOutlook): string {

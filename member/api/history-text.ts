@@ -1,6 +1,6 @@
 /** The history in words, for the command and the window. */
-import { lengthText } from '../base/duration.ts';
-import { forwardingKinds, personText, unconfirmedKinds } from '../base/history-words.ts';
+import { lengthText } from '../base/time/duration.ts';
+import { forwardingKinds, personText, unconfirmedKinds } from '../base/alerts/history-words.ts';
 import type { HandlerResult, HistoryAct, HistoryChange } from './history.ts';
 
 /** Like `refused: status 400`. It names neither the handler, nor the time and the member. */

@@ -1,6 +1,6 @@
 /** The response to `GET /alerts/history` (http-api.md#history). */
 import { z } from 'zod';
-import { historyActs, historyOutcomes, obstacles } from '../base/history-words.ts';
+import { historyActs, historyOutcomes, obstacles } from '../base/alerts/history-words.ts';
 
 const level = z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']);
 const outcome = z.enum(historyOutcomes);

@@ -1,5 +1,5 @@
 /** Puts warnings into a report. It is apart from the report's schema, because the member must not load zod. */
-import { withRuleNames } from '../base/rule-name.ts';
+import { withRuleNames } from '../base/rules/rule-name.ts';
 import { impacts } from '../health/warnings/warning-kind.ts';
 import { namedSummary, type Warning } from '../health/warnings/warning.ts';
 import { warningKinds } from '../health/warnings/warnings.ts';

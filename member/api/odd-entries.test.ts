@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compileGlob } from '../base/glob.ts';
+import { compileGlob } from '../base/go/glob.ts';
 import { findNamelessTemplates } from './odd-entries.ts';
 
 function serverWith(ids) {

@@ -1,5 +1,5 @@
 /** Two kinds of entries that an original runs well with, but that its API can't show. */
-import { isObject } from '../base/shape.ts';
+import { isObject } from '../base/values/shape.ts';
 
 /** Why an original lists a template as `{}`, even without its ID. */
 export const uncompiledCause = "the server can't compile it, for example because its UDF is no longer configured";

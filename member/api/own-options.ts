@@ -1,5 +1,5 @@
 /** Finds the options of a handler that only our members know. InfluxData's Kapacitor refuses or ignores them. */
-import { parseGoDuration } from '../base/duration.ts';
+import { parseGoDuration } from '../base/time/duration.ts';
 
 export interface Definition {
   readonly kind: string;

@@ -2,7 +2,7 @@
  * The private channel between the lab's supervisor and a member that it started: JSON messages over Node's IPC channel.
  * Members started manually have no such channel. If the channel closes, the member exits immediately.
  */
-import type { JsonValue } from '../base/store.ts';
+import type { JsonValue } from '../base/cores/store.ts';
 import type { LinkSettings } from './link-settings.ts';
 import type { MemberFaults } from './member-faults.ts';
 

@@ -2,9 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import { basePath, clusterPath } from '../api/paths.ts';
 import type { ClusterBody } from '../api/routes/cluster.ts';
-import { option } from '../base/command-help.ts';
-import { grouped } from '../base/grouped.ts';
-import { permissionWords, type User } from '../shell/users/permissions.ts';
+import { option } from '../base/commands/command-help.ts';
+import { grouped } from '../base/values/grouped.ts';
+import { permissionWords, type User } from '../services/users/permissions.ts';
 import { refuse, type Call, type Connection, type Reply } from './client/connection.ts';
 import type { Command, CommandContext } from './client/context.ts';
 import { badArguments, exit, failed, Failure } from './client/failure.ts';

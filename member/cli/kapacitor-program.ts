@@ -1,6 +1,6 @@
 /** The commands of `kapacitor`. Importing this file runs nothing. */
-import { declined } from '../base/declined.ts';
-import { versionLine } from '../base/version.ts';
+import { declined } from '../base/rules/declined.ts';
+import { versionLine } from '../base/commands/version.ts';
 import type { Command } from './client/context.ts';
 import { helpOf, type Program } from './client/program.ts';
 import { ack, clear } from './kapacitor-commands/alerts.ts';

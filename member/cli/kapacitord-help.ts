@@ -1,6 +1,6 @@
 /** The commands and flags of `kapacitord`. */
-import { helpCommand, option, type ProgramHelp } from '../base/command-help.ts';
-import { completionCommand } from '../base/completion.ts';
+import { helpCommand, option, type ProgramHelp } from '../base/commands/command-help.ts';
+import { completionCommand } from '../base/commands/completion.ts';
 
 const config = option(
   'config',

@@ -2,15 +2,15 @@
  * kapacitord: runs one member. Commands, flags and exit codes are the same as in Kapacitor 1.5.4
  * (commands.md#exit-codes). If it can't start, it prints one line and exits with 1.
  */
-import { commandHelpText, commandLines, isHelpFlag, type CommandHelp } from '../base/command-help.ts';
-import { declined } from '../base/declined.ts';
-import { errorText } from '../base/error-text.ts';
-import { ownOf } from '../base/own-members.ts';
-import { standardAnswer } from '../base/standard-answer.ts';
-import { versionLine } from '../base/version.ts';
+import { commandHelpText, commandLines, isHelpFlag, type CommandHelp } from '../base/commands/command-help.ts';
+import { declined } from '../base/rules/declined.ts';
+import { errorText } from '../base/errors/error-text.ts';
+import { ownOf } from '../base/values/own-members.ts';
+import { standardAnswer } from '../base/commands/standard-answer.ts';
+import { versionLine } from '../base/commands/version.ts';
 import { tuneRuntime } from '../daemon/tune-runtime.ts';
-import { storeLoadFailure } from '../shell/store/load-failure.ts';
-import { followSystemZone } from '../shell/time/system-zone.ts';
+import { storeLoadFailure } from '../io/store/load-failure.ts';
+import { followSystemZone } from '../io/clock/system-zone.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 import { Failure } from './client/failure.ts';
 import { flagsOf, parseFlags, type ParsedFlags } from './client/flags.ts';
@@ -67,7 +67,7 @@ async function main(args: readonly string[]): Promise<void> {
       return;
     }
     case 'meta': {
-      const { startMetaStandIn } = await import('../shell/users/meta-stand-in.ts');
+      const { startMetaStandIn } = await import('../services/users/meta-stand-in.ts');
       const port = Number(parse('meta', rest).text.get('port') ?? 8091);
       const standIn = await startMetaStandIn({ port, bcryptCost: 10 });
       if (!standIn.ok) throw new Failure(1, standIn.error);

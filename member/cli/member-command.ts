@@ -1,6 +1,6 @@
 import { clusterPath, membersPath } from '../api/paths.ts';
 import type { ClusterBody } from '../api/routes/cluster.ts';
-import { option } from '../base/command-help.ts';
+import { option } from '../base/commands/command-help.ts';
 import type { Command, CommandContext } from './client/context.ts';
 import { badArguments } from './client/failure.ts';
 import { flagsOf, parseFlags } from './client/flags.ts';

@@ -1,8 +1,8 @@
 /** `kapacitord user` changes the users file of one member, which need not be running. */
 import type { OperationError } from '../api/operation-error.ts';
-import type { Result } from '../base/result.ts';
+import type { Result } from '../base/errors/result.ts';
 import { readConfig } from '../daemon/config-file.ts';
-import { fileAccountsOf } from '../shell/users/open-admission.ts';
+import { fileAccountsOf } from '../services/users/open-admission.ts';
 import { Failure } from './client/failure.ts';
 import type { ParsedFlags } from './client/flags.ts';
 import { warn } from './client/warn.ts';

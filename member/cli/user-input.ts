@@ -7,14 +7,14 @@ import { createInterface } from 'node:readline';
 import { buffer as readAll } from 'node:stream/consumers';
 import { Writable } from 'node:stream';
 import { ReadStream } from 'node:tty';
-import { decodeText } from '../base/text-decoding.ts';
+import { decodeText } from '../base/files/text-decoding.ts';
 import {
   grantedNames,
   everything,
   knownPermissions,
   limitedPermissions,
   type User,
-} from '../shell/users/permissions.ts';
+} from '../services/users/permissions.ts';
 import { Failure } from './client/failure.ts';
 import { warn } from './client/warn.ts';
 

@@ -1,5 +1,5 @@
-import type { Millis } from '../base/deadline.ts';
-import type { MemberId } from '../base/ids.ts';
+import type { Millis } from '../base/time/deadline.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
 import type { Adding } from './adding.ts';
 import type { PendingTableChange } from './table-changing.ts';
 import type { TableEntry } from './table-entry.ts';

@@ -1,5 +1,5 @@
-import { formatGoDuration } from '../base/duration.ts';
-import type { MemberId } from '../base/ids.ts';
+import { formatGoDuration } from '../base/time/duration.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
 
 /** The maximum tolerated clock skew. */
 const toleranceMs = 600_000;

@@ -2,7 +2,7 @@
  * A cluster's keys (rule D28). Anyone who knows a key counts as a member, because the secrets that protect calls and
  * gossip are derived from it. A cluster has one key, or two during a rotation.
  */
-import type { Random } from '../base/random.ts';
+import type { Random } from '../base/cores/random.ts';
 
 export interface ClusterKey {
   /** Identifies the key in places where the secret must not appear. */

@@ -2,9 +2,9 @@
  * The cluster's time (rule D45). It is this member's own, unless most members agree on another one. Each clock is kept as
  * its offset from this member's monotonic clock, so a step of the own wall clock shows without a call.
  */
-import type { Now } from '../base/core.ts';
-import type { Millis } from '../base/deadline.ts';
-import type { MemberId } from '../base/ids.ts';
+import type { Now } from '../base/cores/core.ts';
+import type { Millis } from '../base/time/deadline.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
 
 /** Clocks that differ by no more than this agree. */
 export const clockToleranceMs = 5_000;

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { clusterId, memberId } from '../base/ids.ts';
-import { seededRandom } from '../base/random.ts';
-import type { StoreRows } from '../base/store.ts';
+import { clusterId, memberId } from '../base/cluster/ids.ts';
+import { seededRandom } from '../base/cores/random.ts';
+import type { StoreRows } from '../base/cores/store.ts';
 import { createCluster } from './cluster.ts';
 import type { ClusterOptions, ClusterTable } from './cluster-io.ts';
-import { digest } from '../base/digest.ts';
+import { digest } from '../base/bytes/digest.ts';
 import { isHostPort } from './host-port.ts';
 import { CoreWorld } from './testing/core-world.ts';
 import { ownVersionRanges } from './versions.ts';

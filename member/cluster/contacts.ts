@@ -3,9 +3,9 @@
  * after every change, and retries members that did not respond. It also calls members that gossip does not list as
  * alive, because gossip eventually forgets dead members.
  */
-import { earliest, never, type Millis } from '../base/deadline.ts';
-import type { MemberId } from '../base/ids.ts';
-import { randomFloat } from '../base/random.ts';
+import { earliest, never, type Millis } from '../base/time/deadline.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
+import { randomFloat } from '../base/cores/random.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { TableReplication } from './table-replication.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { randomBelow, seededRandom, shuffle } from '../base/random.ts';
+import { randomBelow, seededRandom, shuffle } from '../base/cores/random.ts';
 import { warningTexts } from '../health/warnings/warning.ts';
 import { inFoundingOrder } from './founding.ts';
 import { CoreWorld, type CoreBox } from './testing/core-world.ts';

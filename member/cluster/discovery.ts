@@ -3,7 +3,7 @@
  * address, proves that it knows the join secret, and says that it is seeking. A member of a cluster answers such a call
  * with the usual `member add`. `founding.ts` decides what happens if nobody has a cluster yet.
  */
-import { earliest, never, type Millis } from '../base/deadline.ts';
+import { earliest, never, type Millis } from '../base/time/deadline.ts';
 import { quoting, warning, warningTexts, type Warning } from '../health/warnings/warning.ts';
 import type { Adder } from './adding.ts';
 import type { ClusterContext } from './cluster-context.ts';

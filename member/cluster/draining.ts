@@ -3,7 +3,7 @@
  * alerts. The member that runs `member remove` polls for the number of alerts left. If the polling stops, this member
  * may own topics again.
  */
-import { never, type Millis } from '../base/deadline.ts';
+import { never, type Millis } from '../base/time/deadline.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { DrainReply } from './messages.ts';
 

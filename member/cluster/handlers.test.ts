@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ok } from '../base/result.ts';
+import { ok } from '../base/errors/result.ts';
 import type { HandlerChange } from './cluster-io.ts';
 import { definitionDigest, mostReplaced } from './replaced-definitions.ts';
 import type { HandlerDefinition } from './table-entry.ts';

@@ -2,7 +2,7 @@
  * `[cluster] host-sets` says that the hosts are split between sets of members. Only members of one set get the same
  * points, so only they can stand in for each other.
  */
-import { belongsAt } from '../base/placement.ts';
+import { belongsAt } from '../base/cluster/placement.ts';
 import { warning, type Warning } from '../health/warnings/warning.ts';
 
 export interface SetMember {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { memberId } from '../base/ids.ts';
+import { memberId } from '../base/cluster/ids.ts';
 import { compareStamps, createHybridClock, type Stamp } from './hybrid-clock.ts';
 
 const a = memberId('aaaaaaaa-0000-4000-8000-000000000000');

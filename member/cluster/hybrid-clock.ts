@@ -2,7 +2,7 @@
  * Hybrid logical time: close to the wall clock, but never behind any known stamp. A new change always gets a later
  * stamp than any change the member has already seen, regardless of clock skew.
  */
-import type { MemberId } from '../base/ids.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
 
 export interface Stamp {
   /** Milliseconds since 1970. */

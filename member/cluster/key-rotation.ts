@@ -3,9 +3,9 @@
  * a new key as soon as the key arrives. It starts using the new key once all peers accept that key. It drops the old
  * key once all peers use the new one. If a member is down, the rotation therefore waits until it returns or is removed.
  */
-import { present } from '../base/assert.ts';
-import { earliest, never, type Millis } from '../base/deadline.ts';
-import type { MemberId } from '../base/ids.ts';
+import { present } from '../base/errors/assert.ts';
+import { earliest, never, type Millis } from '../base/time/deadline.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { compareKeys, freshKey, originalKeyId, type ClusterKey } from './cluster-key.ts';
 import type { Identity } from './stored-state.ts';

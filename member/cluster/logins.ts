@@ -2,8 +2,8 @@
  * What members tell each other about logins (rule D27). Users stay on each member. Only what ends access is shared,
  * except that a newcomer without users copies them once.
  */
-import { grouped } from '../base/grouped.ts';
-import { integer, list, message, text, words } from '../base/shape.ts';
+import { grouped } from '../base/values/grouped.ts';
+import { integer, list, message, text, words } from '../base/values/shape.ts';
 
 /** What has ended for one name. All times are wall-clock times, and zero means never. */
 export type Ending = {

@@ -1,5 +1,5 @@
-import { releaseOf } from '../base/cluster-version.ts';
-import type { ClusterId, MemberId } from '../base/ids.ts';
+import { releaseOf } from '../base/cluster/cluster-version.ts';
+import type { ClusterId, MemberId } from '../base/cluster/ids.ts';
 import type { VersionRanges } from './versions.ts';
 
 /** The details that a member announces about itself. They are part of its record and its gossip metadata. */

@@ -1,5 +1,5 @@
 /** Updates the stored list of cluster members and handles all side effects of a change. */
-import { clusterId, randomUuid, type MemberId } from '../base/ids.ts';
+import { clusterId, randomUuid, type MemberId } from '../base/cluster/ids.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { Refusal } from './credentials.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { clusterId, memberId } from '../base/ids.ts';
+import { clusterId, memberId } from '../base/cluster/ids.ts';
 import { Membership } from './membership.ts';
 import type { MemberRecord, MembershipState, RemovedRecord } from './member-record.ts';
 import { ownVersionRanges } from './versions.ts';

@@ -3,8 +3,8 @@
  * result is always the same. A member's epoch increases each time it joins a cluster. A removal permanently overrides
  * every record for that member with the same or a lower epoch (rule D10).
  */
-import { present } from '../base/assert.ts';
-import type { MemberId } from '../base/ids.ts';
+import { present } from '../base/errors/assert.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
 import { isNewerRecord, type MemberRecord, type MembershipState, type RemovedRecord } from './member-record.ts';
 
 /** The changes made by a merge. */

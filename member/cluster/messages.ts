@@ -1,5 +1,5 @@
 /** The requests and responses that members exchange about the cluster. All of them are validated on arrival. */
-import type { ClusterId, MemberId } from '../base/ids.ts';
+import type { ClusterId, MemberId } from '../base/cluster/ids.ts';
 import type { ClusterKey } from './cluster-key.ts';
 import type { TableEntry, EntrySummary, TombstoneAcks } from './table-entry.ts';
 import type { KeyState } from './key-rotation.ts';

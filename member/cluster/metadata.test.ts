@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { clusterId } from '../base/ids.ts';
+import { clusterId } from '../base/cluster/ids.ts';
 import { decodeMetadata, encodeMetadata, metadataLimitBytes, type Metadata } from './metadata.ts';
 
 const range = { min: 1, max: 1 };

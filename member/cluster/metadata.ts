@@ -3,9 +3,9 @@
  * bytes, cluster ID, epoch, revision, then the `MemberProfile`. Numbers use LEB128, and strings are length-prefixed.
  * The RPC and API addresses omit their host if it is the same as the gossip host.
  */
-import { clusterId, uuidBytes, type ClusterId } from '../base/ids.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { decodeUtf8 } from '../base/utf8.ts';
+import { clusterId, uuidBytes, type ClusterId } from '../base/cluster/ids.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { decodeUtf8 } from '../base/bytes/utf8.ts';
 import type { MemberProfile } from './member-record.ts';
 import type { VersionRange } from './versions.ts';
 

@@ -4,7 +4,7 @@
  * later calls the other address, gets a response, and refuses to join the cluster. From that call the earlier member
  * also learns of the conflict, and it keeps running with a warning.
  */
-import type { Millis } from '../base/deadline.ts';
+import type { Millis } from '../base/time/deadline.ts';
 import { warning, type Warning } from '../health/warnings/warning.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';

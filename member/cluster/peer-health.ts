@@ -3,9 +3,9 @@
  * that point to a different member, clock skew, and versions that don't match. Each problem is reported when it starts
  * and when it clears.
  */
-import { formatGoDuration } from '../base/duration.ts';
-import type { Millis } from '../base/deadline.ts';
-import type { MemberId } from '../base/ids.ts';
+import { formatGoDuration } from '../base/time/duration.ts';
+import type { Millis } from '../base/time/deadline.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
 import { warning, type Warning } from '../health/warnings/warning.ts';
 import type { CallPurpose } from './call-purpose.ts';
 import type { ClusterContext } from './cluster-context.ts';

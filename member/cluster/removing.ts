@@ -4,8 +4,8 @@
  * removed member is notified repeatedly until it confirms. The command waits briefly for the other members before
  * responding, so that all member lists are up to date when it returns.
  */
-import { earliest, never, type Millis } from '../base/deadline.ts';
-import { isUuid, memberId, type MemberId } from '../base/ids.ts';
+import { earliest, never, type Millis } from '../base/time/deadline.ts';
+import { isUuid, memberId, type MemberId } from '../base/cluster/ids.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { Drainer } from './draining.ts';

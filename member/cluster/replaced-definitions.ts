@@ -2,8 +2,8 @@
  * A handler's entry lists the definitions that the API has replaced or deleted. By that list, a member sees that its
  * `[load]` file is older than the entry (rule D52).
  */
-import { digest } from '../base/digest.ts';
-import { sortedJson } from '../base/sorted-json.ts';
+import { digest } from '../base/bytes/digest.ts';
+import { sortedJson } from '../base/values/sorted-json.ts';
 import type { HandlerDefinition, TableEntry } from './table-entry.ts';
 
 /** The length of the longest list. */

@@ -2,8 +2,8 @@
  * The interface for calls between members. The cluster and alert logic decides what is sent and who may send it. An
  * implementation of this interface only sends the request, returns the response, and enforces the timeout.
  */
-import type { Millis } from '../base/deadline.ts';
-import type { Result } from '../base/result.ts';
+import type { Millis } from '../base/time/deadline.ts';
+import type { Result } from '../base/errors/result.ts';
 import type { Credentials, Refusal } from './credentials.ts';
 
 export interface RpcCall<Request> {

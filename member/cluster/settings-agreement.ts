@@ -1,4 +1,4 @@
-import { formatGoDuration } from '../base/duration.ts';
+import { formatGoDuration } from '../base/time/duration.ts';
 import { warning, type Warning } from '../health/warnings/warning.ts';
 import type { MemberRecord } from './member-record.ts';
 import type { Setup } from './setup.ts';

@@ -2,8 +2,8 @@
  * This member's view of which members are alive. Members known to gossip get their status from gossip. All others keep
  * their last known status, so that a dead or stopped member stays in the list until it is removed.
  */
-import type { MemberId } from '../base/ids.ts';
-import type { MemberStatus } from '../base/observation.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
+import type { MemberStatus } from '../base/cores/observation.ts';
 import type { GossipMember } from '../gossip/output.ts';
 
 export interface StatusSeen {

@@ -2,7 +2,7 @@
  * Replicates handlers and shared tasks to all members. Changes are sent immediately. When two members' digests (hashes
  * of their tables) differ, they compare all entries.
  */
-import type { MemberId } from '../base/ids.ts';
+import type { MemberId } from '../base/cluster/ids.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { PendingTableChange } from './table-changing.ts';

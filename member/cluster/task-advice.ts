@@ -1,6 +1,6 @@
 /** Says how to end a difference in tasks. The latest change is most likely the one that was meant (rule D41). */
-import { fewNames } from '../base/few-names.ts';
-import { changingRules } from '../base/loaded-rule.ts';
+import { fewNames } from '../base/text/few-names.ts';
+import { changingRules } from '../base/rules/loaded-rule.ts';
 
 export interface TaskChange {
   readonly api: string;

@@ -1,7 +1,7 @@
 /** A cluster has one version, and keeps out whoever is below it (rule D7). */
 import { expect, test } from 'vitest';
-import { oldestVersion, ownVersion, releaseOf } from '../base/cluster-version.ts';
-import { version } from '../base/version.ts';
+import { oldestVersion, ownVersion, releaseOf } from '../base/cluster/cluster-version.ts';
+import { version } from '../base/commands/version.ts';
 import { warningTexts } from '../health/warnings/warning.ts';
 import { CoreWorld } from './testing/core-world.ts';
 import { ownVersionRanges } from './versions.ts';

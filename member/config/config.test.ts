@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { loadConfig, printConfig, type ConfigSources } from './config.ts';
-import { nearest } from '../base/nearest.ts';
+import { nearest } from '../base/text/nearest.ts';
 
 function load(file: string | null, more: Partial<ConfigSources> = {}): ReturnType<typeof loadConfig> {
   return loadConfig({ file, environment: {}, flags: {}, dataDirWithoutFile: '/home/x/.kapacitor', ...more });

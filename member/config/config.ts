@@ -19,6 +19,6 @@ export {
 export { handlerSections } from '../handlers/registry.ts';
 export { hideIn } from './overrides/hidden-options.ts';
 export { variableOf } from './environment.ts';
-export type { Field } from '../base/config-fields.ts';
+export type { Field } from '../base/config/config-fields.ts';
 export { udfFunctions, type UdfFunction } from './udf-functions.ts';
 export { explainConfig, withOverrides, type ExplainedValues, type ShownSections } from './explain.ts';

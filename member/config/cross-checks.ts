@@ -4,8 +4,8 @@
  * `[[influxdb]]` block. The second checks all elements of a section together. Both run on every change. The third runs
  * only when the file is read.
  */
-import { formatGoDuration } from '../base/duration.ts';
-import { isEmpty } from '../base/config-fields.ts';
+import { formatGoDuration } from '../base/time/duration.ts';
+import { isEmpty } from '../base/config/config-fields.ts';
 import { elementsOf, sections, type MemberConfig } from './schema.ts';
 import { udfFunctions } from './udf-functions.ts';
 

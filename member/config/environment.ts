@@ -1,8 +1,8 @@
-import { ofLists, type Field, type Fields } from '../base/config-fields.ts';
-import { declined } from '../base/declined.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { isObject } from '../base/shape.ts';
-import { nearest } from '../base/nearest.ts';
+import { ofLists, type Field, type Fields } from '../base/config/config-fields.ts';
+import { declined } from '../base/rules/declined.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { isObject } from '../base/values/shape.ts';
+import { nearest } from '../base/text/nearest.ts';
 import { sections, top } from './schema.ts';
 import { shown, valueFromText } from './value.ts';
 

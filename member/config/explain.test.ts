@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Field } from '../base/config-fields.ts';
+import type { Field } from '../base/config/config-fields.ts';
 import { explainConfig, withOverrides } from './explain.ts';
 import { loadConfig } from './load.ts';
 import { overridableSections, sectionView } from './overrides/config-overrides.ts';

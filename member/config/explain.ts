@@ -2,9 +2,9 @@
  * Determines where each option's value comes from, and which line of the file a message refers to. Options are named by
  * their path, such as `alert.redundancy` or `influxdb.0.urls`.
  */
-import { isEmpty, type Field } from '../base/config-fields.ts';
-import { tomlEntries, tomlEntry, valueText, type TomlEntry } from '../base/toml-text.ts';
-import type { WireValue } from '../base/wire-value.ts';
+import { isEmpty, type Field } from '../base/config/config-fields.ts';
+import { tomlEntries, tomlEntry, valueText, type TomlEntry } from '../base/config/toml-text.ts';
+import type { WireValue } from '../base/values/wire-value.ts';
 import { variableOf, type Environment } from './environment.ts';
 import { loadConfig } from './load.ts';
 import { optionTexts, tomlValue } from './print.ts';

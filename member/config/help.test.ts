@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Field, Fields } from '../base/config-fields.ts';
+import type { Field, Fields } from '../base/config/config-fields.ts';
 import { sections, top } from './schema.ts';
 
 const options: readonly (readonly [path: string, field: Field<unknown>])[] = [

@@ -6,16 +6,16 @@
  * a warning that suggests the closest known key (rule D3).
  */
 import toml from '@iarna/toml';
-import { declined } from '../base/declined.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { lookAlikeWarnings, nestingProblem, withWarnings } from '../base/text-checks.ts';
-import { withUnixLineEnds } from '../base/text-decoding.ts';
+import { declined } from '../base/rules/declined.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { lookAlikeWarnings, nestingProblem, withWarnings } from '../base/files/text-checks.ts';
+import { withUnixLineEnds } from '../base/files/text-decoding.ts';
 import { withEnvironment, type Environment, type RawConfig } from './environment.ts';
 import { elementProblem, fileProblem, listProblem } from './cross-checks.ts';
-import { isEmpty, zeroValues, type Field, type Fields } from '../base/config-fields.ts';
-import { nearest } from '../base/nearest.ts';
-import type { Section } from '../base/config-section.ts';
-import { isObject } from '../base/shape.ts';
+import { isEmpty, zeroValues, type Field, type Fields } from '../base/config/config-fields.ts';
+import { nearest } from '../base/text/nearest.ts';
+import type { Section } from '../base/config/config-section.ts';
+import { isObject } from '../base/values/shape.ts';
 import { mistypedKeys, mistypedVariables } from './mistyped-keys.ts';
 import { isSectionName, sections, top, type MemberConfig } from './schema.ts';
 import { udfFunctionKeys } from './udf-functions.ts';

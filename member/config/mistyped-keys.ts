@@ -2,9 +2,9 @@
  * Finds unknown keys and variables that are close to an option for logins, TLS or secrets (rule D3). A member that
  * ignored them would be less safe than its admin believes. Each result is a sentence with the right spelling.
  */
-import type { Field, Fields } from '../base/config-fields.ts';
-import { nearest } from '../base/nearest.ts';
-import { isObject } from '../base/shape.ts';
+import type { Field, Fields } from '../base/config/config-fields.ts';
+import { nearest } from '../base/text/nearest.ts';
+import { isObject } from '../base/values/shape.ts';
 import { variableOf, type RawConfig } from './environment.ts';
 import { isSectionName, sections, top } from './schema.ts';
 

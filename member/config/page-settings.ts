@@ -1,5 +1,5 @@
 /** Decides whether a member serves the on-call page, and under which address (rule D44). */
-import { pagePath } from '../base/page-link.ts';
+import { pagePath } from '../base/alerts/page-link.ts';
 import type { MemberConfig } from './schema.ts';
 
 type Settings = Pick<MemberConfig, 'http' | 'auth'>;

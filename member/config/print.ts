@@ -1,7 +1,7 @@
-import { formatGoDuration } from '../base/duration.ts';
-import { isEmpty, isShown, type Field, type Fields } from '../base/config-fields.ts';
-import type { Section } from '../base/config-section.ts';
-import { isObject } from '../base/shape.ts';
+import { formatGoDuration } from '../base/time/duration.ts';
+import { isEmpty, isShown, type Field, type Fields } from '../base/config/config-fields.ts';
+import type { Section } from '../base/config/config-section.ts';
+import { isObject } from '../base/values/shape.ts';
 import { elementsOf, sections, top, type MemberConfig, type SectionElement, type SectionName } from './schema.ts';
 
 /**

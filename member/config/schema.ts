@@ -3,8 +3,8 @@
  * `schema/`, or to its alert handler. Loading, environment variables, validation, printing and the API then include it
  * automatically.
  */
-import { repeating, single, type SectionValue } from '../base/config-section.ts';
-import type { Field, Fields, ValuesOf } from '../base/config-fields.ts';
+import { repeating, single, type SectionValue } from '../base/config/config-section.ts';
+import type { Field, Fields, ValuesOf } from '../base/config/config-fields.ts';
 import { handlerSections } from '../handlers/registry.ts';
 import * as core from './schema/core.ts';
 import * as inputs from './schema/inputs.ts';

@@ -1,9 +1,9 @@
 /**
  * The `[udf.functions.NAME]` tables. Each describes a program that the member starts, or a socket that it connects to.
  */
-import { formatGoDuration, parseGoDuration } from '../base/duration.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { isObject } from '../base/shape.ts';
+import { formatGoDuration, parseGoDuration } from '../base/time/duration.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { isObject } from '../base/values/shape.ts';
 import type { MemberConfig } from './schema.ts';
 
 export interface UdfFunction {

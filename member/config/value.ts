@@ -1,9 +1,9 @@
-import { parseGoDuration } from '../base/duration.ts';
-import { parseGoBool } from '../base/go-bool.ts';
-import { maskedText } from '../base/find-secrets.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import type { Field, FieldKind } from '../base/config-fields.ts';
-import { isObject } from '../base/shape.ts';
+import { parseGoDuration } from '../base/time/duration.ts';
+import { parseGoBool } from '../base/go/go-bool.ts';
+import { maskedText } from '../base/secrets/find-secrets.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import type { Field, FieldKind } from '../base/config/config-fields.ts';
+import { isObject } from '../base/values/shape.ts';
 
 /** A human-readable description of the expected value for each kind. */
 export const wanted: Readonly<Record<FieldKind, string>> = {

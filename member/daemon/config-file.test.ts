@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { savedForms } from '../shell/testing/saved-forms.ts';
+import { savedForms } from '../io/testing/saved-forms.ts';
 import { readConfig } from './config-file.ts';
 
 function read(content: string | Uint8Array) {

@@ -2,11 +2,11 @@
 import fs, { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { errorText } from '../base/error-text.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { withWarnings } from '../base/text-checks.ts';
-import type { DecodedText } from '../base/text-decoding.ts';
-import { readTextFile } from '../base/text-file.ts';
+import { errorText } from '../base/errors/error-text.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { withWarnings } from '../base/files/text-checks.ts';
+import type { DecodedText } from '../base/files/text-decoding.ts';
+import { readTextFile } from '../base/files/text-file.ts';
 import { loadConfig, type LoadedConfig } from '../config/config.ts';
 
 /** How kapacitord was started. */

@@ -2,10 +2,10 @@
  * Finds options that are parsed and validated but have no effect in this member. An existing installation may depend on
  * them, so each enabled one is logged at startup, along with what to use instead.
  */
-import { declined } from '../base/declined.ts';
+import { declined } from '../base/rules/declined.ts';
 import { loginOf } from '../handlers/kafka/sasl.ts';
 import { elementsOf, sections, type MemberConfig } from '../config/config.ts';
-import { unusableCiphers } from '../shell/http/ciphers.ts';
+import { unusableCiphers } from '../http/ciphers.ts';
 
 const receivers = new Set(['collectd', 'opentsdb']);
 

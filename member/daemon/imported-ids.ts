@@ -4,8 +4,8 @@
  */
 import fs from 'node:fs';
 import { join } from 'node:path';
-import { clusterId, isUuid, memberId, type ClusterId, type MemberId } from '../base/ids.ts';
-import { readTextFile } from '../base/text-file.ts';
+import { clusterId, isUuid, memberId, type ClusterId, type MemberId } from '../base/cluster/ids.ts';
+import { readTextFile } from '../base/files/text-file.ts';
 
 export function importedIds(dataDir: string): { readonly memberId: MemberId; readonly clusterId: ClusterId } | null {
   const server = readId(join(dataDir, 'server.id'));

@@ -3,8 +3,8 @@ import type { MemberConfig } from '../config/config.ts';
 import type { KnownOutline } from '../health/routes/outline.ts';
 import type { CauseName, Warning } from '../health/warnings/warning.ts';
 import type { Dbrp } from '../pipeline/task-types.ts';
-import { subscriptionLists } from '../shell/influx/influx-keepers.ts';
-import { isWanted } from '../shell/influx/subscription-plan.ts';
+import { subscriptionLists } from '../io/influx/influx-keepers.ts';
+import { isWanted } from '../io/influx/subscription-plan.ts';
 
 type InfluxSection = MemberConfig['influxdb'][number];
 

@@ -1,11 +1,11 @@
 /** Connects arriving points to the member's tasks, its recordings and its memory limits. */
 import type { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import { policiesFedBy } from '../pipeline/default-policy.ts';
-import { createDataNotices } from '../shell/intake/data-notices.ts';
-import { Intake } from '../shell/intake/intake.ts';
-import { WriteQueue } from '../shell/intake/write-queue.ts';
-import { tableBytesLimit } from '../shell/memory/heap.ts';
-import { systemClock } from '../shell/time/system-clock.ts';
+import { createDataNotices } from '../io/intake/data-notices.ts';
+import { Intake } from '../io/intake/intake.ts';
+import { WriteQueue } from '../io/intake/write-queue.ts';
+import { tableBytesLimit } from '../io/memory/heap.ts';
+import { systemClock } from '../io/clock/system-clock.ts';
 import type { TaskRunner } from '../tasks/task-runner.ts';
 import type { Member } from './compose/member.ts';
 import type { Recordings } from './recordings.ts';

@@ -10,7 +10,7 @@ import {
   type MemberLinks,
   type ToMember,
 } from '../api/private-channel.ts';
-import { isObject } from '../base/shape.ts';
+import { isObject } from '../base/values/shape.ts';
 
 export interface LabChannel {
   readonly isOpen: boolean;

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { ok } from '../base/result.ts';
+import { ok } from '../base/errors/result.ts';
 import { runDaemon } from './main.ts';
 import { runMember, type RunningDaemon } from './run-member.ts';
 

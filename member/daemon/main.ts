@@ -4,24 +4,24 @@
  * signal terminates the process immediately.
  */
 import type { ToMember } from '../api/private-channel.ts';
-import { errorStack } from '../base/error-text.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { version } from '../base/version.ts';
-import { measureWorkWith } from '../base/work.ts';
-import { openLineSink } from '../shell/log/line-sink.ts';
-import { createLog, type Log } from '../shell/log/log.ts';
-import { parseLogLevel } from '../shell/log/log-event.ts';
+import { errorStack } from '../base/errors/error-text.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { version } from '../base/commands/version.ts';
+import { measureWorkWith } from '../base/cores/work.ts';
+import { openLineSink } from '../io/log/line-sink.ts';
+import { createLog, type Log } from '../io/log/log.ts';
+import { parseLogLevel } from '../io/log/log-event.ts';
 import { readConfig, type Invocation } from './config-file.ts';
 import { freeze } from './freeze.ts';
 import { idleOptions } from './idle-options.ts';
 import { openLabChannel, type LabChannel } from './lab-channel.ts';
 import { keepPidFile } from './pid-file.ts';
-import { isHeapFull } from '../shell/memory/heap.ts';
-import { startProfiles } from '../shell/profiling/profiles.ts';
+import { isHeapFull } from '../io/memory/heap.ts';
+import { startProfiles } from '../io/profiling/profiles.ts';
 import { readRestrictions } from './restrictions.ts';
 import { runMember, type RunningDaemon } from './run-member.ts';
 import { tellServiceManager } from './service-manager.ts';
-import { systemClock } from '../shell/time/system-clock.ts';
+import { systemClock } from '../io/clock/system-clock.ts';
 
 const stopLimitMs = 30_000;
 /**

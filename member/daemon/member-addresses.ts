@@ -1,8 +1,8 @@
 /** Which addresses a member listens on, and which it advertises to others (rule D2). */
 import { isIP } from 'node:net';
 import type { MemberConfig } from '../config/config.ts';
-import { formatHostPort, isLoopback, parseListenAddress, type ListenAddress } from '../shell/network/listen-address.ts';
-import { err, ok, type Result } from '../base/result.ts';
+import { formatHostPort, isLoopback, parseListenAddress, type ListenAddress } from '../io/network/listen-address.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
 
 export interface ServiceAddress {
   readonly bind: ListenAddress;

@@ -1,13 +1,13 @@
 /** Converts the configuration to the options for a member. */
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
-import { errorText } from '../base/error-text.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { readLimitedFile } from '../base/text-file.ts';
+import { errorText } from '../base/errors/error-text.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { readLimitedFile } from '../base/files/text-file.ts';
 import type { MemberConfig } from '../config/config.ts';
 import { lanSettings, type GossipSettings } from '../gossip/settings.ts';
-import { freeBytes, tableBytesLimit } from '../shell/memory/heap.ts';
-import { joinNameLookup } from '../shell/network/join-name.ts';
+import { freeBytes, tableBytesLimit } from '../io/memory/heap.ts';
+import { joinNameLookup } from '../io/network/join-name.ts';
 import type { MemberOptions } from './compose/member.ts';
 import { importedIds } from './imported-ids.ts';
 

@@ -3,9 +3,9 @@
  * had itself, so that it never ends one that only another member can see.
  */
 import { crc32 } from 'node:zlib';
-import { grouped } from '../base/grouped.ts';
+import { grouped } from '../base/values/grouped.ts';
 import { codeOfSentence } from '../health/warnings/older-warnings.ts';
-import type { Statistic } from '../shell/statistics/statistics.ts';
+import type { Statistic } from '../io/statistics/statistics.ts';
 import { isSameOutage, lacksEvidence, type Evidence } from './problem-evidence.ts';
 import type { Problem } from './problems.ts';
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { loadConfig } from '../config/load.ts';
-import { writeCertificate } from '../shell/rpc/certificate.ts';
+import { writeCertificate } from '../io/rpc/certificate.ts';
 import { readOwnCertificates } from './own-certificates.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'certificates-'));

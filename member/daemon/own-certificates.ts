@@ -1,10 +1,10 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import fs from 'node:fs';
-import { errorText } from '../base/error-text.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { readTextFile } from '../base/text-file.ts';
+import { errorText } from '../base/errors/error-text.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { readTextFile } from '../base/files/text-file.ts';
 import type { MemberConfig } from '../config/config.ts';
-import type { OwnCertificates } from '../shell/rpc/tls-identity.ts';
+import type { OwnCertificates } from '../io/rpc/tls-identity.ts';
 
 const names = ['ssl-ca', 'ssl-cert', 'ssl-key'] as const;
 

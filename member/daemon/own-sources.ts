@@ -1,8 +1,8 @@
 /** Says where this member's tasks get their data, for `GET /cluster/sources`. */
 import type { MemberSources } from '../api/sources.ts';
 import type { MemberConfig } from '../config/config.ts';
-import { fileDigests } from '../shell/sideload/file-digests.ts';
-import type { SideloadSources } from '../shell/sideload/sideload-sources.ts';
+import { fileDigests } from '../io/sideload/file-digests.ts';
+import type { SideloadSources } from '../io/sideload/sideload-sources.ts';
 
 export function sourcesOf(config: MemberConfig, sideloads: Pick<SideloadSources, 'loaded'>): MemberSources {
   return {

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { errorText } from '../base/error-text.ts';
-import { err, ok, type Result } from '../base/result.ts';
+import { errorText } from '../base/errors/error-text.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
 
 /** Tolerates a full disk, because a restarted member must still send alerts even if it can't write its pid file. */
 function writePid(path: string): void {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { quoting, warning } from '../health/warnings/warning.ts';
-import { loadWarnings } from '../shell/load/load-problems.ts';
+import { loadWarnings } from '../services/load/load-problems.ts';
 import { OpenProblems } from './open-problems.ts';
 import { byHost, from, TaskBench } from '../sim/testing/task-bench.ts';
 import { problemsOf } from './problems.ts';

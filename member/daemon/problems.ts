@@ -3,10 +3,10 @@
  * give it the same subject. The texts become alerts' messages, which every reader sees, so they quote no errors (rule D27).
  */
 import type { HandlerBacklog } from '../alerts/delivery/handler-backlogs.ts';
-import { lengthText } from '../base/duration.ts';
-import { fewNames } from '../base/few-names.ts';
-import { grouped } from '../base/grouped.ts';
-import { taskOfTopic } from '../base/script-topic.ts';
+import { lengthText } from '../base/time/duration.ts';
+import { fewNames } from '../base/text/few-names.ts';
+import { grouped } from '../base/values/grouped.ts';
+import { taskOfTopic } from '../base/rules/script-topic.ts';
 import { scriptHandlerName, topicHandlerName } from '../health/tasks/unusable.ts';
 import { refusalReason } from '../health/warnings/refusal-reason.ts';
 import { hasSharedId, isCauseOf, namedSummary, warningKeys, type Warning } from '../health/warnings/warning.ts';

@@ -4,28 +4,28 @@
  * and its tasks. Finally the API starts serving requests. Shutdown uses the reverse order.
  */
 import { join } from 'node:path';
-import { timerMs } from '../base/duration.ts';
-import { errorText } from '../base/error-text.ts';
+import { timerMs } from '../base/time/duration.ts';
+import { errorText } from '../base/errors/error-text.ts';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import { healthyMember, type MemberFaults } from '../api/member-faults.ts';
 import type { MemberLinks } from '../api/private-channel.ts';
 import { protectedModeText } from '../api/protected-mode.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { version } from '../base/version.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { version } from '../base/commands/version.ts';
 import type { MemberConfig } from '../config/config.ts';
-import { tightenFolder } from '../shell/files/private-files.ts';
-import { openGossipSockets, type GossipSockets } from '../shell/gossip/gossip-sockets.ts';
-import { openApiServer, type ApiServer, type ApiServerOptions } from '../shell/http/api-server.ts';
-import { openSslCipher, unusableCiphers } from '../shell/http/ciphers.ts';
-import { HttpsCertificate, type CertificateSource } from '../shell/http/https-certificate.ts';
-import { OwnerGate } from '../shell/http/owner-gate.ts';
-import type { Router } from '../shell/http/router.ts';
-import { refusingWrites } from '../shell/http/routes/write.ts';
-import { AuditLog } from '../shell/log/audit-log.ts';
-import type { Log } from '../shell/log/log.ts';
-import { tableBytesLimit } from '../shell/memory/heap.ts';
-import { openStore, type DurableStore } from '../shell/store/lmdb-store.ts';
-import { hasStore } from '../shell/store/store-file.ts';
+import { tightenFolder } from '../io/files/private-files.ts';
+import { openGossipSockets, type GossipSockets } from '../io/gossip/gossip-sockets.ts';
+import { openApiServer, type ApiServer, type ApiServerOptions } from '../http/api-server.ts';
+import { openSslCipher, unusableCiphers } from '../http/ciphers.ts';
+import { HttpsCertificate, type CertificateSource } from '../http/https-certificate.ts';
+import { OwnerGate } from '../http/owner-gate.ts';
+import type { Router } from '../http/router.ts';
+import { refusingWrites } from '../http/routes/write.ts';
+import { AuditLog } from '../io/log/audit-log.ts';
+import type { Log } from '../io/log/log.ts';
+import { tableBytesLimit } from '../io/memory/heap.ts';
+import { openStore, type DurableStore } from '../io/store/lmdb-store.ts';
+import { hasStore } from '../io/store/store-file.ts';
 import {
   advertised,
   directIp,
@@ -35,9 +35,9 @@ import {
   type MemberAddresses,
 } from './member-addresses.ts';
 import { readOwnCertificates } from './own-certificates.ts';
-import { createSystemRandom } from '../shell/crypto/system-random.ts';
-import { setClockAhead, systemClock } from '../shell/time/system-clock.ts';
-import { openRpc, type RpcService } from '../shell/rpc/rpc-service.ts';
+import { createSystemRandom } from '../io/crypto/system-random.ts';
+import { setClockAhead, systemClock } from '../io/clock/system-clock.ts';
+import { openRpc, type RpcService } from '../io/rpc/rpc-service.ts';
 import type { Restrictions } from './restrictions.ts';
 import { startServices, type Services } from './services.ts';
 

@@ -3,7 +3,7 @@
  * write to systemd's notification socket, so this runs `systemd-notify`.
  */
 import { execFile } from 'node:child_process';
-import type { Logger } from '../shell/log/log.ts';
+import type { Logger } from '../io/log/log.ts';
 
 export function tellServiceManager(
   environment: Readonly<Record<string, string | undefined>>,

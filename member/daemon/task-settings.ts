@@ -1,10 +1,10 @@
 /** Reads the parts of the configuration that apply to all tasks. */
-import { ok, type Result } from '../base/result.ts';
+import { ok, type Result } from '../base/errors/result.ts';
 import { udfFunctions, type MemberConfig } from '../config/config.ts';
 import type { DeadmanSettings } from '../pipeline/task-types.ts';
-import type { Log } from '../shell/log/log.ts';
-import { systemClock } from '../shell/time/system-clock.ts';
-import { UdfService } from '../shell/udf/udf-service.ts';
+import type { Log } from '../io/log/log.ts';
+import { systemClock } from '../io/clock/system-clock.ts';
+import { UdfService } from '../io/udf/udf-service.ts';
 
 export function deadmanOf({ deadman }: MemberConfig): DeadmanSettings {
   return {

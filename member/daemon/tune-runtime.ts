@@ -4,7 +4,7 @@
  * `--no-parallel-marking`, and `--no-memory-reducer-for-small-heaps` makes V8 reject all cached bytecode.
  */
 import { setFlagsFromString } from 'node:v8';
-import { isYoungGenerationChosen, watchCollections, watchHeap } from '../shell/memory/heap.ts';
+import { isYoungGenerationChosen, watchCollections, watchHeap } from '../io/memory/heap.ts';
 
 const isNode20 = (v8Version: string): boolean => v8Version.startsWith('11.3.');
 

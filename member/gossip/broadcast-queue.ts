@@ -3,7 +3,7 @@
  * the fewest times go first. Ties are broken by length (longest first, to fill packets efficiently) and then by age
  * (newest first).
  */
-import { assert } from '../base/assert.ts';
+import { assert } from '../base/errors/assert.ts';
 
 /**
  * Identifies a command that is waiting for a broadcast to finish. A broadcast finishes when it reaches the transmit

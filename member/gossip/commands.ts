@@ -1,5 +1,5 @@
 /** Runs the commands that the gossip layer receives from the application, such as `leave`. */
-import { assert } from '../base/assert.ts';
+import { assert } from '../base/errors/assert.ts';
 import type { BroadcastToken } from './broadcast-queue.ts';
 import type { GossipCommand } from './input.ts';
 import { endpointOf, sendToMember } from './dissemination.ts';

@@ -2,7 +2,7 @@
  * Exchanges the full state with one peer. This recovers updates that gossip missed and gives a new member the complete
  * member list.
  */
-import type { MemberStatus } from '../base/observation.ts';
+import type { MemberStatus } from '../base/cores/observation.ts';
 import { endpointOf } from './dissemination.ts';
 import { handleAlive, handleDead, handleSuspect } from './membership.ts';
 import { emitEvent, observeRejection, type GossipState } from './state.ts';

@@ -3,8 +3,8 @@
  * settings.
  */
 import { describe, expect, test } from 'vitest';
-import { present } from '../base/assert.ts';
-import { seededRandom } from '../base/random.ts';
+import { present } from '../base/errors/assert.ts';
+import { seededRandom } from '../base/cores/random.ts';
 import { createGossip } from './gossip.ts';
 import { lanSettings } from './settings.ts';
 import { exampleOptions } from './testing/example-options.ts';

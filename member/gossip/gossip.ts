@@ -18,10 +18,10 @@
  * wakeAt(gossip.nextDeadline());
  * ```
  */
-import { assert } from '../base/assert.ts';
-import type { Core } from '../base/core.ts';
-import { earliest, never, type Millis } from '../base/deadline.ts';
-import { randomFloat } from '../base/random.ts';
+import { assert } from '../base/errors/assert.ts';
+import type { Core } from '../base/cores/core.ts';
+import { earliest, never, type Millis } from '../base/time/deadline.ts';
+import { randomFloat } from '../base/cores/random.ts';
 import { expireBroadcastWaits, handleCommand } from './commands.ts';
 import { gossipToSome } from './dissemination.ts';
 import { syncWithSomebody } from './full-sync.ts';

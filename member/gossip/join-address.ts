@@ -1,4 +1,4 @@
-import { err, ok, type Result } from '../base/result.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
 
 /** Where to join: a host (name or IP address), a port, and the name of the expected member (empty means any). */
 export interface JoinAddress {

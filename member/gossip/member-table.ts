@@ -1,7 +1,7 @@
 /** Stores all member records and the order in which members are probed. */
-import type { Millis } from '../base/deadline.ts';
-import type { MemberStatus } from '../base/observation.ts';
-import { randomBelow, shuffle, type Random } from '../base/random.ts';
+import type { Millis } from '../base/time/deadline.ts';
+import type { MemberStatus } from '../base/cores/observation.ts';
+import { randomBelow, shuffle, type Random } from '../base/cores/random.ts';
 import { formatIp } from './ip-address.ts';
 import type { GossipMember } from './output.ts';
 import type { ProtocolVersions } from './versions.ts';

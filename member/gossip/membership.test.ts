@@ -3,7 +3,7 @@
  * broadcasts that each received message causes.
  */
 import { describe, expect, test, vi } from 'vitest';
-import { present } from '../base/assert.ts';
+import { present } from '../base/errors/assert.ts';
 import { handleCommand } from './commands.ts';
 import { mergeState } from './full-sync.ts';
 import { formatEndpoint, parseIp } from './ip-address.ts';

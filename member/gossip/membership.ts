@@ -3,7 +3,7 @@ import { formatEndpoint, formatIp, isIpAddress } from './ip-address.ts';
 import { broadcast, endpointOf } from './dissemination.ts';
 import type { BroadcastToken } from './broadcast-queue.ts';
 import { isDeadOrLeft, viewOf, type MemberRecord } from './member-table.ts';
-import type { MemberStatus } from '../base/observation.ts';
+import type { MemberStatus } from '../base/cores/observation.ts';
 import { changeHealth, emitEvent, observe, ourRecord, type GossipState } from './state.ts';
 import { confirmationsOf, confirmSuspicion, startSuspicion } from './suspicion.ts';
 import { limits } from './settings.ts';

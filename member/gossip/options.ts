@@ -1,4 +1,4 @@
-import type { Random } from '../base/random.ts';
+import type { Random } from '../base/cores/random.ts';
 import type { GossipMember } from './output.ts';
 import type { GossipSettings } from './settings.ts';
 import type { AesGcm } from './wire/aes-gcm.ts';

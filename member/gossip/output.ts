@@ -1,6 +1,6 @@
-import type { GossipObservation, MemberStatus } from '../base/observation.ts';
-import type { Millis } from '../base/deadline.ts';
-import type { Result } from '../base/result.ts';
+import type { GossipObservation, MemberStatus } from '../base/cores/observation.ts';
+import type { Millis } from '../base/time/deadline.ts';
+import type { Result } from '../base/errors/result.ts';
 import type { Endpoint, StreamId } from './input.ts';
 import type { ProtocolVersions } from './versions.ts';
 

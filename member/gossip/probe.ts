@@ -2,7 +2,7 @@
  * Checks whether members are alive. One member is probed per interval: first directly over UDP, then through other
  * members and over TCP. If it does not respond, it becomes suspect.
  */
-import type { Millis } from '../base/deadline.ts';
+import type { Millis } from '../base/time/deadline.ts';
 import { scaleByAwareness } from './awareness.ts';
 import { endpointOf, sendMessage, sendToMember } from './dissemination.ts';
 import type { Endpoint } from './input.ts';

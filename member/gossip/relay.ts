@@ -1,5 +1,5 @@
 /** Pings a target member on behalf of a requester whose own link to the target may be broken. */
-import type { Millis } from '../base/deadline.ts';
+import type { Millis } from '../base/time/deadline.ts';
 import { sendMessage } from './dissemination.ts';
 import type { Endpoint } from './input.ts';
 import { formatIp, isIpAddress } from './ip-address.ts';

@@ -1,7 +1,7 @@
-import { assert, present } from '../base/assert.ts';
-import { never, type Millis } from '../base/deadline.ts';
-import type { GossipObservation } from '../base/observation.ts';
-import { err, ok } from '../base/result.ts';
+import { assert, present } from '../base/errors/assert.ts';
+import { never, type Millis } from '../base/time/deadline.ts';
+import type { GossipObservation } from '../base/cores/observation.ts';
+import { err, ok } from '../base/errors/result.ts';
 import { adjustAwareness, type Awareness } from './awareness.ts';
 import { BroadcastQueue, type BroadcastToken } from './broadcast-queue.ts';
 import type { Endpoint, StreamId } from './input.ts';

@@ -2,7 +2,7 @@
  * Manages streams. Each stream carries at most one message in each direction and has a deadline. Both the number of
  * streams and their buffer sizes are limited.
  */
-import type { Millis } from '../base/deadline.ts';
+import type { Millis } from '../base/time/deadline.ts';
 import type { Endpoint, StreamId } from './input.ts';
 import { limits } from './settings.ts';
 import type { GossipState } from './state.ts';

@@ -2,7 +2,7 @@
  * How long a suspect has to refute the suspicion. The timeout starts out long, because a single accuser may be wrong,
  * and shrinks as more members confirm the suspicion.
  */
-import type { Millis } from '../base/deadline.ts';
+import type { Millis } from '../base/time/deadline.ts';
 import type { GossipSettings } from './settings.ts';
 
 export interface Suspicion {

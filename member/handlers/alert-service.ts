@@ -1,11 +1,11 @@
 /** Code shared by the handlers that send alerts to a configured service. */
-import { isShown, type Fields } from '../base/config-fields.ts';
-import type { Section, SectionValue } from '../base/config-section.ts';
-import { parseGoDuration } from '../base/duration.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { parseRfc3339 } from '../base/rfc3339.ts';
+import { isShown, type Fields } from '../base/config/config-fields.ts';
+import type { Section, SectionValue } from '../base/config/config-section.ts';
+import { parseGoDuration } from '../base/time/duration.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { parseRfc3339 } from '../base/time/rfc3339.ts';
 import type { Role } from '../health/routes/route.ts';
-import type { JsonValue } from '../base/store.ts';
+import type { JsonValue } from '../base/cores/store.ts';
 import { emptyEvent, type AlertEvent } from '../alerts/model/event.ts';
 import type { AttemptFailure } from '../alerts/model/handler-port.ts';
 import type { HandlerEnvironment } from './environment.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { emptyEvent } from '../alerts/model/event.ts';
-import { utc } from '../base/time-zone.ts';
+import { utc } from '../base/time/time-zone.ts';
 import { assumedEnvironment } from './assumed-services.ts';
 import { configurationObstacle } from './check/cannot-send.ts';
 import { handlerTraps } from './check/handler-traps.ts';

@@ -1,9 +1,9 @@
 /** Stands in for a member's configuration where there is none: in `check`, the handler form, tests and backtests. */
 import type { HandlerSpec } from '../alerts/model/event.ts';
 import { choosingOptions } from '../api/handler-check.ts';
-import { ownOf } from '../base/own-members.ts';
-import { isObject } from '../base/shape.ts';
-import type { TimeZone } from '../base/time-zone.ts';
+import { ownOf } from '../base/values/own-members.ts';
+import { isObject } from '../base/values/shape.ts';
+import type { TimeZone } from '../base/time/time-zone.ts';
 import { optionOf } from './check/routes.ts';
 import type { HandlerEnvironment } from './environment.ts';
 import { textOf } from './json-parts.ts';

@@ -3,9 +3,9 @@
  * masked.
  */
 import type { CaughtRequest } from '../api/caught-request.ts';
-import { maskedText } from '../base/find-secrets.ts';
-import { hideSecrets } from '../base/hide-secrets.ts';
-import { isSecret } from '../base/secret.ts';
+import { maskedText } from '../base/secrets/find-secrets.ts';
+import { hideSecrets } from '../base/secrets/hide-secrets.ts';
+import { isSecret } from '../base/secrets/secret.ts';
 import type { HttpRequest, OutgoingRequest } from './ports.ts';
 
 type Described = Pick<CaughtRequest, 'to' | 'line' | 'url' | 'headers' | 'body'>;

@@ -1,4 +1,4 @@
-import type { TimeZone } from '../base/time-zone.ts';
+import type { TimeZone } from '../base/time/time-zone.ts';
 
 /** Everything that the member provides to handlers. The whole object is replaced when the configuration changes. */
 export interface HandlerEnvironment {

@@ -1,8 +1,8 @@
 /** The JSON that handlers send for an event. Except for `link`, it is identical to what Kapacitor 1.5.4 sends. */
-import { byteOrder } from '../base/byte-order.ts';
-import { jsonFloat, jsonText } from '../base/json-text.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { formatRfc3339 } from '../base/rfc3339.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { jsonFloat, jsonText } from '../base/go/json-text.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { formatRfc3339 } from '../base/time/rfc3339.ts';
 import type { AlertEvent } from '../alerts/model/event.ts';
 import type { DataSeries, DataValue } from '../alerts/model/publication.ts';
 import { levelRank } from '../alerts/model/level.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { emptyEvent, type HandlerSpec } from '../alerts/model/event.ts';
-import { ok } from '../base/result.ts';
-import { utc } from '../base/time-zone.ts';
+import { ok } from '../base/errors/result.ts';
+import { utc } from '../base/time/time-zone.ts';
 import { loadConfig } from '../config/config.ts';
 import { exec } from './exec/exec.ts';
 import { HandlerRunner } from './handlers.ts';

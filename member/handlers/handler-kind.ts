@@ -1,8 +1,8 @@
-import type { Fields } from '../base/config-fields.ts';
-import type { Section } from '../base/config-section.ts';
-import { err, ok, type Result } from '../base/result.ts';
+import type { Fields } from '../base/config/config-fields.ts';
+import type { Section } from '../base/config/config-section.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
 import type { Role } from '../health/routes/route.ts';
-import type { JsonValue } from '../base/store.ts';
+import type { JsonValue } from '../base/cores/store.ts';
 import { eventJson } from './event-json.ts';
 import type { HandlerEffect, HandlerSpec } from '../alerts/model/event.ts';
 import type { AttemptFailure } from '../alerts/model/handler-port.ts';

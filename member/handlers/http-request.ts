@@ -1,5 +1,5 @@
 /** Creates requests to web services. */
-import { encodeBase64 } from '../base/base64.ts';
+import { encodeBase64 } from '../base/bytes/base64.ts';
 import type { HttpRequest, TlsOptions } from './ports.ts';
 
 export function jsonPost(url: string, body: string): HttpRequest {

@@ -4,10 +4,10 @@
  */
 import { feedOf } from '../alerts/model/script-topic.ts';
 import type { CaughtRequest } from '../api/caught-request.ts';
-import { shownTopic } from '../base/script-topic.ts';
+import { shownTopic } from '../base/rules/script-topic.ts';
 import { eventJson } from './event-json.ts';
 import type { AlertEvent, HandlerSpec } from '../alerts/model/event.ts';
-import { formatRfc3339 } from '../base/rfc3339.ts';
+import { formatRfc3339 } from '../base/time/rfc3339.ts';
 import { describeRequest, hostsOf } from './describe-request.ts';
 import type { HandlerEnvironment, Inbox } from './environment.ts';
 import { failureOf } from './failure.ts';

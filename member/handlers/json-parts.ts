@@ -1,5 +1,5 @@
 /** Reads values from JSON that has already been validated, such as the options of a service test. */
-import type { JsonValue } from '../base/store.ts';
+import type { JsonValue } from '../base/cores/store.ts';
 
 export type JsonObject = Readonly<Record<string, JsonValue>>;
 

@@ -1,7 +1,7 @@
 /** What handlers have gained since Kapacitor 1.5.4. No request leaves these tests. */
 import { describe, expect, test } from 'vitest';
 import { emptyEvent } from '../alerts/model/event.ts';
-import { utc } from '../base/time-zone.ts';
+import { utc } from '../base/time/time-zone.ts';
 import { loadConfig } from '../config/config.ts';
 import { definePipeline } from '../pipeline/define.ts';
 import { prepareHandler } from './handlers.ts';

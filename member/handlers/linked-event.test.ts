@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { emptyEvent } from '../alerts/model/event.ts';
-import { alertLink } from '../base/page-link.ts';
-import { ok } from '../base/result.ts';
-import { utc } from '../base/time-zone.ts';
+import { alertLink } from '../base/alerts/page-link.ts';
+import { ok } from '../base/errors/result.ts';
+import { utc } from '../base/time/time-zone.ts';
 import { loadConfig, pageObstacle, pageUrlOf } from '../config/config.ts';
 import { HandlerRunner } from './handlers.ts';
 import { withExamples } from './inbox.ts';

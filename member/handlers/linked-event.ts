@@ -1,6 +1,6 @@
 /** An event's link to the on-call page, in the forms that services take. Without a link, no request changes. */
 import type { AlertEvent } from '../alerts/model/event.ts';
-import { alertLink } from '../base/page-link.ts';
+import { alertLink } from '../base/alerts/page-link.ts';
 import { shortText } from './shorten.ts';
 
 export interface LinkedEvent extends AlertEvent {

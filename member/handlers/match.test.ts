@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { ok } from '../base/result.ts';
-import { localZone } from '../base/time-zone.ts';
+import { ok } from '../base/errors/result.ts';
+import { localZone } from '../base/time/time-zone.ts';
 import { compileMatch } from './match.ts';
 
 test.each(['host', 'constructor()', 'toString()'])('a match expression reads the tag "%s"', (tag) => {

@@ -6,15 +6,15 @@
  */
 import type { MatchContext, Matcher } from '../alerts/model/event.ts';
 import { levels } from '../alerts/model/publication.ts';
-import { ownOf } from '../base/own-members.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { allow, sizeProblem } from '../base/work.ts';
+import { ownOf } from '../base/values/own-members.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { allow, sizeProblem } from '../base/cores/work.ts';
 import type { Cell, Column, ValueType } from '../tick/lambda/column.ts';
 import type { LambdaOptions, LambdaRun } from '../tick/lambda/compiled.ts';
 import { LambdaProgram } from '../tick/lambda/program.ts';
 import { parseLambda } from '../tick/syntax/parser.ts';
 import type { Node } from '../tick/syntax/node.ts';
-import type { TimeZone } from '../base/time-zone.ts';
+import type { TimeZone } from '../base/time/time-zone.ts';
 import { intFromBig } from '../tick/lambda/int64.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Templates in handler options, and the event data available to them (`alert.TemplateData` in Kapacitor 1.5.4). */
-import { err, ok, type Result } from '../base/result.ts';
-import type { JsonValue } from '../base/store.ts';
-import type { TimeZone } from '../base/time-zone.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import type { JsonValue } from '../base/cores/store.ts';
+import type { TimeZone } from '../base/time/time-zone.ts';
 import { compileTemplate, renderTemplate, type TemplateOptions } from '../template/template.ts';
 import {
   anyMap,

@@ -2,13 +2,13 @@
  * Reads handler options as 1.5.4 does. Names are case-insensitive. Unknown names and incorrect types are rejected. All
  * errors are listed in a single message, with the same wording as in Kapacitor 1.5.4.
  */
-import { byteOrder } from '../base/byte-order.ts';
-import { parseGoDuration } from '../base/duration.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { parseGoDuration } from '../base/time/duration.ts';
 import { parseDuration } from '../tick/text/duration.ts';
-import { ownOf } from '../base/own-members.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { isObject } from '../base/shape.ts';
-import type { JsonValue } from '../base/store.ts';
+import { ownOf } from '../base/values/own-members.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { isObject } from '../base/values/shape.ts';
+import type { JsonValue } from '../base/cores/store.ts';
 import { recordOf, type JsonObject } from './json-parts.ts';
 
 /**

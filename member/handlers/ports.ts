@@ -1,13 +1,13 @@
 /**
  * How handlers interact with the outside world: requests (plain values, created by pure functions) and the ports (I/O
- * interfaces) that execute them. The real ports are implemented in `member/shell`. Errors are human-readable messages,
+ * interfaces) that execute them. The real ports are implemented in `member/io`. Errors are human-readable messages,
  * and nothing here throws.
  *
  * If a server requires a login, the credentials go in the request's `server` field. They must not go in `message`,
  * which may be displayed.
  */
 import type { FailureKind } from '../alerts/model/handler-port.ts';
-import type { Result } from '../base/result.ts';
+import type { Result } from '../base/errors/result.ts';
 
 /** The default timeout, so that a hung receiver can't block its handler forever. Kapacitor 1.5.4 has no timeout. */
 export const attemptTimeoutMs = 30_000;

@@ -3,7 +3,7 @@
  * D18), with the time to wait if the receiver names one. Where a source gives only a status, the body is empty.
  */
 import { describe, expect, test } from 'vitest';
-import { utc } from '../base/time-zone.ts';
+import { utc } from '../base/time/time-zone.ts';
 import { loadConfig } from '../config/config.ts';
 import { prepareHandler } from './handlers.ts';
 import { handlerKinds } from './registry.ts';

@@ -1,6 +1,6 @@
 /** Exposes the handlers in `kinds.ts` to the configuration, scripts, service tests and topics. */
-import type { Fields } from '../base/config-fields.ts';
-import type { Section } from '../base/config-section.ts';
+import type { Fields } from '../base/config/config-fields.ts';
+import type { Section } from '../base/config/config-section.ts';
 import type { AlertService, HandlerKind } from './handler-kind.ts';
 import * as kinds from './kinds.ts';
 

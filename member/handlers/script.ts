@@ -3,8 +3,8 @@
  * methods, such as `.slack().channel(…)`. They set the same options that a topic handler of that kind has. As in
  * Kapacitor 1.5.4, an empty value is treated as missing.
  */
-import type { HelpTable } from '../base/help.ts';
-import type { JsonValue } from '../base/store.ts';
+import type { HelpTable } from '../base/rules/help.ts';
+import type { JsonValue } from '../base/cores/store.ts';
 import { listOf, recordOf, textOf } from './json-parts.ts';
 
 export type ScriptType = 'string' | 'int' | 'bool' | 'duration' | 'any';

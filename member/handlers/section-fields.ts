@@ -1,6 +1,6 @@
 /** Fields that several alert services share. */
-import { bool, needed, notEmpty, secret, text, webAddress, type Fields } from '../base/config-fields.ts';
-import { single } from '../base/config-section.ts';
+import { bool, needed, notEmpty, secret, text, webAddress, type Fields } from '../base/config/config-fields.ts';
+import { single } from '../base/config/config-section.ts';
 
 export const enabled = { enabled: bool('Lets tasks and topics send alerts to this service.') } as const;
 export const global = {

@@ -1,9 +1,9 @@
 /** Sends an alert in which everything is far too long, and checks each request against its service's documentation. */
 import { expect, test } from 'vitest';
 import { emptyEvent } from '../alerts/model/event.ts';
-import { ok } from '../base/result.ts';
-import { utc } from '../base/time-zone.ts';
-import { utf8Length } from '../base/utf8.ts';
+import { ok } from '../base/errors/result.ts';
+import { utc } from '../base/time/time-zone.ts';
+import { utf8Length } from '../base/bytes/utf8.ts';
 import { loadConfig } from '../config/config.ts';
 import { linesAsHtml } from './group/alert-lines.ts';
 import { HandlerRunner } from './handlers.ts';

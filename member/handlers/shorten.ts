@@ -1,9 +1,9 @@
 /** Makes the parts of an alert fit a service's limits. Whatever fits already is left unchanged. */
 import type { AlertEvent } from '../alerts/model/event.ts';
 import type { DataSeries } from '../alerts/model/publication.ts';
-import { digest } from '../base/digest.ts';
-import type { Result } from '../base/result.ts';
-import { utf8Length } from '../base/utf8.ts';
+import { digest } from '../base/bytes/digest.ts';
+import type { Result } from '../base/errors/result.ts';
+import { utf8Length } from '../base/bytes/utf8.ts';
 import { seriesJson } from './event-json.ts';
 
 /** `longest` counts UTF-16 units, so the result also fits a service that counts code points. */

@@ -1,6 +1,6 @@
 /** The option `until-ok`, which every kind of topic handler has (rule D43). */
 import type { HandlerSpec } from '../alerts/model/event.ts';
-import { err, ok, type Result } from '../base/result.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
 
 export const untilOk = 'until-ok';
 

@@ -3,10 +3,10 @@
  * holding some of the rows. A series marked `partial` continues on the next line. As in Kapacitor 1.5.4, rows with no
  * values are skipped, and a batch's timestamp is that of its newest row.
  */
-import { err, ok } from '../base/result.ts';
-import type { Result } from '../base/result.ts';
-import { parseRfc3339, zeroTimeNs } from '../base/rfc3339.ts';
-import { isObject } from '../base/shape.ts';
+import { err, ok } from '../base/errors/result.ts';
+import type { Result } from '../base/errors/result.ts';
+import { parseRfc3339, zeroTimeNs } from '../base/time/rfc3339.ts';
+import { isObject } from '../base/values/shape.ts';
 import { listOf, parseObject, tagsOf, textOf, valueOf, type JsonObject } from './json-object.ts';
 import type { QueriedBatch, QueriedField, QueriedValue } from './queried-batch.ts';
 

@@ -1,10 +1,10 @@
 /** Batches as lines of JSON, in the recording format of Kapacitor 1.5.4. */
-import { byteOrder } from '../base/byte-order.ts';
-import { setOwn } from '../base/own-members.ts';
-import { err, ok } from '../base/result.ts';
-import type { Result } from '../base/result.ts';
-import { formatRfc3339, parseRfc3339 } from '../base/rfc3339.ts';
-import { isObject } from '../base/shape.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { setOwn } from '../base/values/own-members.ts';
+import { err, ok } from '../base/errors/result.ts';
+import type { Result } from '../base/errors/result.ts';
+import { formatRfc3339, parseRfc3339 } from '../base/time/rfc3339.ts';
+import { isObject } from '../base/values/shape.ts';
 import { listOf, parseObject, tagsOf, textOf, valueOf } from './json-object.ts';
 import type { QueriedBatch, QueriedField, QueriedValue } from './queried-batch.ts';
 

@@ -3,9 +3,9 @@
  * and `_time` a point's time. `_start` and `_stop` are dropped. The other columns of the group key become tags, and the
  * remaining ones fields.
  */
-import { setOwn } from '../base/own-members.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { parseRfc3339 } from '../base/rfc3339.ts';
+import { setOwn } from '../base/values/own-members.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { parseRfc3339 } from '../base/time/rfc3339.ts';
 import type { AnswerError, BatchReader } from './answer-reader.ts';
 import type { QueriedBatch, QueriedValue } from './queried-batch.ts';
 

@@ -2,7 +2,7 @@
  * Reads Graphite's plain text format, one metric per line: `servers.a.cpu.load 0.5 1700000000`. As in Kapacitor 1.5.4,
  * templates map the parts of the dotted name to the measurement, field and tags.
  */
-import { err, ok, type Result } from '../base/result.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
 import type { LinePoint } from './line-protocol/write.ts';
 
 export interface GraphiteSettings {

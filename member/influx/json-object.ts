@@ -2,7 +2,7 @@
  * Reads untrusted JSON from InfluxDB and from recordings. A value of the wrong type is replaced with an empty value of
  * the expected type.
  */
-import { isObject } from '../base/shape.ts';
+import { isObject } from '../base/values/shape.ts';
 import type { QueriedValue } from './queried-batch.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;

@@ -2,7 +2,7 @@
  * Turns stored points back into the stream that they once were. InfluxDB answers series by series, but a task needs all
  * series in the order of time. Rows are collected in columns, and then sorted without comparing them.
  */
-import { byteOrder } from '../base/byte-order.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
 import type { Block, Field, FieldType, FieldValue } from './block.ts';
 import { TagTable } from './tag-table.ts';
 

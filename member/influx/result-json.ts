@@ -2,10 +2,10 @@
  * Writes results as Go's JSON encoder does: empty parts are omitted, tags are in byte order and timestamps use RFC
  * 3339.
  */
-import { byteOrder } from '../base/byte-order.ts';
-import { jsonFloat, jsonText } from '../base/json-text.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { formatRfc3339 } from '../base/rfc3339.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { jsonFloat, jsonText } from '../base/go/json-text.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { formatRfc3339 } from '../base/time/rfc3339.ts';
 import type { QueryResult, ResultRow, ResultValue } from './result.ts';
 
 /**

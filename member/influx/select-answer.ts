@@ -3,10 +3,10 @@
  * sides, and keeps integers and floats apart. A general decoder would make an array for every row, which costs several
  * times as much as everything else in a backtest. Servers without MessagePack answer in JSON.
  */
-import { parseRfc3339 } from '../base/rfc3339.ts';
-import { isObject } from '../base/shape.ts';
-import { decodeUtf8 } from '../base/utf8.ts';
-import { withDocumentLines } from '../base/answer-documents.ts';
+import { parseRfc3339 } from '../base/time/rfc3339.ts';
+import { isObject } from '../base/values/shape.ts';
+import { decodeUtf8 } from '../base/bytes/utf8.ts';
+import { withDocumentLines } from '../base/influx/answer-documents.ts';
 import { nanosOf, secondsOf, type FieldType } from './block.ts';
 import type { PointColumn, PointColumns } from './point-columns.ts';
 import { listOf, parseObject, tagsOf, textOf, type JsonObject } from './json-object.ts';

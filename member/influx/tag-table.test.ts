@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { byteOrder } from '../base/byte-order.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
 import { TagTable } from './tag-table.ts';
 
 const tags = fc

@@ -1,6 +1,6 @@
-import { byteOrder } from '../base/byte-order.ts';
-import { grown } from '../base/grown.ts';
-import { setOwn } from '../base/own-members.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { grown } from '../base/values/grown.ts';
+import { setOwn } from '../base/values/own-members.ts';
 
 /** The tags of a series. Keys are unique and in byte order. A value can be empty only if a pipeline node set it. */
 export class TagSet {

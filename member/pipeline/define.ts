@@ -2,8 +2,8 @@
  * Turns a script into a definition. Evaluating the script creates nodes and links them into a graph. Then the whole
  * graph is checked. `definePipeline` is the entry point of this layer.
  */
-import { err, ok, type Result } from '../base/result.ts';
-import { allow, sizeProblem } from '../base/work.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { allow, sizeProblem } from '../base/cores/work.ts';
 import { expectDataVar } from '../health/tasks/task-counters.ts';
 import type { GlobalFunction, Scope, ScriptObject } from '../tick/evaluate/describe.ts';
 import { evaluate, type Evaluation } from '../tick/evaluate/evaluate.ts';

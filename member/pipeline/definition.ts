@@ -2,9 +2,9 @@
  * Types that describe a compiled script. `definePipeline` (define.ts) compiles a script, and `startRun` (start.ts) runs
  * the result.
  */
-import type { Result } from '../base/result.ts';
-import type { JsonValue } from '../base/store.ts';
-import type { TimeZone } from '../base/time-zone.ts';
+import type { Result } from '../base/errors/result.ts';
+import type { JsonValue } from '../base/cores/store.ts';
+import type { TimeZone } from '../base/time/time-zone.ts';
 import type { Var } from '../tick/evaluate/vars.ts';
 import type { Position } from '../tick/syntax/node.ts';
 import type { PipelineEnvironment } from './environment.ts';

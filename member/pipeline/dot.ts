@@ -1,5 +1,5 @@
-import { byteOrder } from '../base/byte-order.ts';
-import { formatGoDuration } from '../base/duration.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { formatGoDuration } from '../base/time/duration.ts';
 import type { TaskType } from './task-types.ts';
 import type { DotView, NodeStats, RunStats } from './run.ts';
 

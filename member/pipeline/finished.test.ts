@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { never } from '../base/deadline.ts';
+import { never } from '../base/time/deadline.ts';
 import { RunningScript } from './testing/run-script.ts';
 
 // A run may continue long after its input has ended, for example because a user-defined function has not finished.

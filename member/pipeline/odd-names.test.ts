@@ -1,6 +1,6 @@
 /** Names with a special meaning in JavaScript must work like any other name. */
 import { expect, test } from 'vitest';
-import { present } from '../base/assert.ts';
+import { present } from '../base/errors/assert.ts';
 import { RunningScript } from './testing/run-script.ts';
 
 const line = 'm,__proto__=a,constructor=b,toString=c __proto__=1,valueOf="x" 1000000000';

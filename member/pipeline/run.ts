@@ -1,6 +1,6 @@
 /** A running pipeline. */
-import type { Millis } from '../base/deadline.ts';
-import type { JsonValue } from '../base/store.ts';
+import type { Millis } from '../base/time/deadline.ts';
+import type { JsonValue } from '../base/cores/store.ts';
 import type { WriteBody } from '../influx/block.ts';
 import type { QueriedBatch } from '../influx/queried-batch.ts';
 import type { QueryResult } from '../influx/result.ts';

@@ -1,5 +1,5 @@
 /** Which points can pass a `from` node at all, so that a write need not visit the tasks of other hosts. */
-import type { Millis } from '../base/deadline.ts';
+import type { Millis } from '../base/time/deadline.ts';
 import type { FromNode } from './nodes/from.ts';
 import { filterOf, type TagFilter } from './nodes/tag-filter.ts';
 

@@ -2,7 +2,7 @@
  * Checks that acknowledged data survives a crash (invariant 5 in resources/docs/internals/cluster.md). At the moment a member
  * sends a response, all data that the response acknowledges must already be on its disk.
  */
-import { isObject } from '../base/shape.ts';
+import { isObject } from '../base/values/shape.ts';
 import { compareStamps } from '../cluster/hybrid-clock.ts';
 import { isTableEntry, isMemberRecord, isRemovedRecord } from '../cluster/message-reader.ts';
 import type { ClusterRequest, ClusterResponse } from '../cluster/messages.ts';

@@ -1,5 +1,5 @@
-import { present } from '../base/assert.ts';
-import { randomBelow, randomFloat, seededRandom, type Random } from '../base/random.ts';
+import { present } from '../base/errors/assert.ts';
+import { randomBelow, randomFloat, seededRandom, type Random } from '../base/cores/random.ts';
 
 export class Dice {
   readonly #random: Random;

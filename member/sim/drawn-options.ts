@@ -1,5 +1,5 @@
 /** The random options for one simulator run, all derived from its seed. */
-import { randomBelow, randomFloat, type Random } from '../base/random.ts';
+import { randomBelow, randomFloat, type Random } from '../base/cores/random.ts';
 import { goodLink, type LinkQuality } from './sim-network.ts';
 import type { HandlerBehaviour } from './sim-receiver.ts';
 import type { ClockSkew } from '../daemon/compose/virtual/sim-process.ts';

@@ -1,6 +1,6 @@
 /** When memory is short, the task that retains the most is stopped, although a healthy rule has more groups. */
 import { expect, onTestFinished, test } from 'vitest';
-import { measureWorkWith, spend } from '../base/work.ts';
+import { measureWorkWith, spend } from '../base/cores/work.ts';
 import { TaskCluster } from './task-cluster.ts';
 
 const requests = "stream|from().measurement('requests')";

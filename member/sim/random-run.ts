@@ -2,7 +2,7 @@
  * Plays the plan of a plain run. It creates a cluster, publishes events while faults occur, and then undoes all
  * faults. After that, the cluster must converge within the time that resources/docs/internals/cluster.md allows.
  */
-import { ownVersion } from '../base/cluster-version.ts';
+import { ownVersion } from '../base/cluster/cluster-version.ts';
 import { ReceiverJudge } from '../base/invariants/check-receiver.ts';
 import { OwnerJudge } from './check-owners.ts';
 import {

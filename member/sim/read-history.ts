@@ -1,5 +1,5 @@
 /** Reads the history of a simulated cluster, page by page, as a client of the API would. */
-import { present } from '../base/assert.ts';
+import { present } from '../base/errors/assert.ts';
 import { readPosition, startOf } from '../alerts/history/position.ts';
 import type { Search } from '../alerts/history/search.ts';
 import type { HistoryPage } from '../api/history.ts';

@@ -3,7 +3,7 @@
  * it. Only the small delays of links, disks and receivers are left to chance.
  */
 import { levels, type Level } from '../alerts/model/publication.ts';
-import { seededRandom } from '../base/random.ts';
+import { seededRandom } from '../base/cores/random.ts';
 import type { ClockSkew } from '../daemon/compose/virtual/sim-process.ts';
 import { Dice } from './dice.ts';
 import { drawOptions, drawSkew, type DrawnOptions, type RunLength } from './drawn-options.ts';

@@ -10,8 +10,8 @@
  * A name may be `owner-RANK:TOPIC`: the topic's owner with that rank when the name is first used.
  */
 import { isLevel } from '../alerts/model/level.ts';
-import type { StampedObservation } from '../base/observation.ts';
-import type { Result } from '../base/result.ts';
+import type { StampedObservation } from '../base/cores/observation.ts';
+import type { Result } from '../base/errors/result.ts';
 import { simPublication } from './sim-publication.ts';
 import type { Delivery } from './sim-receiver.ts';
 import { SimWorld, type SimMember, type Witness, type WorldSettings } from './sim-world.ts';

@@ -3,7 +3,7 @@
  * duplicated and reordered. Streams and calls deliver their bytes in order, stall while the link is cut, and may be
  * interrupted.
  */
-import { randomBelow, randomFloat, type Random } from '../base/random.ts';
+import { randomBelow, randomFloat, type Random } from '../base/cores/random.ts';
 import type { Scheduler } from '../daemon/compose/virtual/scheduler.ts';
 
 /** The behaviour of one direction of a link. */

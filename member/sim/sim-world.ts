@@ -1,12 +1,12 @@
 /** Simulated members on a simulated network. They run the real member code, and only their I/O is simulated. */
 import type { HandlerSpec, SendLimits } from '../alerts/model/event.ts';
-import { present } from '../base/assert.ts';
-import { ownVersion } from '../base/cluster-version.ts';
-import type { StampedObservation } from '../base/observation.ts';
-import { randomBelow, randomFloat, seededRandom, type Random } from '../base/random.ts';
-import { err, ok } from '../base/result.ts';
-import type { JsonValue, StoreWrite } from '../base/store.ts';
-import { utc } from '../base/time-zone.ts';
+import { present } from '../base/errors/assert.ts';
+import { ownVersion } from '../base/cluster/cluster-version.ts';
+import type { StampedObservation } from '../base/cores/observation.ts';
+import { randomBelow, randomFloat, seededRandom, type Random } from '../base/cores/random.ts';
+import { err, ok } from '../base/errors/result.ts';
+import type { JsonValue, StoreWrite } from '../base/cores/store.ts';
+import { utc } from '../base/time/time-zone.ts';
 import type { Publication } from '../alerts/model/publication.ts';
 import { ownVersionRanges } from '../cluster/versions.ts';
 import type { Member, MemberOptions } from '../daemon/compose/member.ts';

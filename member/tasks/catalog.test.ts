@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { err, ok } from '../base/result.ts';
+import { err, ok } from '../base/errors/result.ts';
 import { definePipeline } from '../pipeline/define.ts';
 import type { DefineOptions, PipelineDefinition } from '../pipeline/definition.ts';
 import {
@@ -13,7 +13,7 @@ import {
 } from './catalog.ts';
 import { createTask, deleteTask, patchTask, recordError, replaceTask } from './change-task.ts';
 import { createTemplate, deleteTemplate, patchTemplate as patchSteps } from './change-template.ts';
-import type { WireObject } from '../base/wire-value.ts';
+import type { WireObject } from '../base/values/wire-value.ts';
 
 function patchTemplate(...request) {
   const steps = patchSteps(...request);

@@ -1,5 +1,5 @@
 /** Creates, updates and deletes templates. An update is applied to every task that uses the template. */
-import { err, ok, type Result } from '../base/result.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
 import type { PipelineDefinition } from '../pipeline/definition.ts';
 import type { Dbrp } from '../pipeline/task-types.ts';
 import { badRequest, invalidId, notFound, serverError, type ApiError } from './api-error.ts';
@@ -7,7 +7,7 @@ import { inOrder, replaced, type Catalog, type CatalogChange, type ChangeContext
 import { compileTask, defineMessage, startProblem } from './change-task.ts';
 import { isValidId, type Task, type Template } from './task.ts';
 import { readTemplateRequest } from './task-request.ts';
-import type { WireValue } from '../base/wire-value.ts';
+import type { WireValue } from '../base/values/wire-value.ts';
 
 export function createTemplate(
   catalog: Catalog,

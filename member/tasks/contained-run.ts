@@ -2,9 +2,9 @@
  * Runs a pipeline whose nodes may throw or loop forever. An exception becomes the run's error, as if the node had
  * reported it, and each step has a work limit. That way only the task stops, and the member keeps running.
  */
-import { errorStack } from '../base/error-text.ts';
-import { err, type Result } from '../base/result.ts';
-import { allow, sizeProblem } from '../base/work.ts';
+import { errorStack } from '../base/errors/error-text.ts';
+import { err, type Result } from '../base/errors/result.ts';
+import { allow, sizeProblem } from '../base/cores/work.ts';
 import type { PipelineRun } from '../pipeline/run.ts';
 
 /** The work budget for one step, plus an extra budget per incoming point. One unit of work takes about a nanosecond. */

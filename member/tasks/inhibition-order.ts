@@ -1,5 +1,5 @@
 /** Orders tasks so that an alert is open before the alerts that it inhibits see the same write (rule D34). */
-import { byteOrder } from '../base/byte-order.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
 import type { PipelineDefinition } from '../pipeline/definition.ts';
 import { AlertNode } from '../pipeline/nodes/alert/alert.ts';
 

@@ -2,8 +2,8 @@
  * Converts variables from the API's JSON format to script values. Used when a script is checked or run without being
  * defined as a task.
  */
-import type { Result } from '../base/result.ts';
-import type { WireValue } from '../base/wire-value.ts';
+import type { Result } from '../base/errors/result.ts';
+import type { WireValue } from '../base/values/wire-value.ts';
 import type { Var } from '../tick/evaluate/vars.ts';
 import { parseLambda } from '../tick/syntax/parser.ts';
 import { checkPattern } from '../tick/text/pattern.ts';

@@ -1,7 +1,7 @@
 /** The parameters shared by the lists of tasks, templates, recordings and replays (http-api.md#lists). */
-import { err, ok, type Result } from '../base/result.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
 import { badRequest, type ApiError } from './api-error.ts';
-import { compileGlob } from '../base/glob.ts';
+import { compileGlob } from '../base/go/glob.ts';
 
 export interface ListQuery {
   readonly pattern: string;

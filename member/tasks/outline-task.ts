@@ -1,6 +1,6 @@
 /** Outlines a task as the API lists it. The host and the page know scripts only through this. */
 import type { KnownOutline, Outline } from '../health/routes/outline.ts';
-import type { WireValue } from '../base/wire-value.ts';
+import type { WireValue } from '../base/values/wire-value.ts';
 import { fatalText } from '../pipeline/check/alert-traps.ts';
 import { inputShapes } from '../pipeline/check/shapes.ts';
 import { noNames } from '../pipeline/editing/data-names.ts';

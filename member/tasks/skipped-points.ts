@@ -1,5 +1,5 @@
 /** Counts each measurement's points once for all tasks, so that a task that a write has skipped can still count them. */
-import type { Millis } from '../base/deadline.ts';
+import type { Millis } from '../base/time/deadline.ts';
 import type { Block } from '../influx/block.ts';
 import type { SkippedPoints } from '../pipeline/selections.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the tasks that a write concerns: by its measurements, and by a tag's value where a task's filter demands one. */
-import { remembered } from '../base/remembered.ts';
+import { remembered } from '../base/values/remembered.ts';
 import type { Block, WriteBody } from '../influx/block.ts';
 import { keyOf, type TagFilter } from '../pipeline/nodes/tag-filter.ts';
 import type { Selection } from '../pipeline/selections.ts';

@@ -1,6 +1,6 @@
 /** The rows that tasks keep in the store across restarts. What they mean is up to `pipeline/memory/`. */
-import { isObject } from '../base/shape.ts';
-import type { JsonValue, StoreRows, StoreWrite } from '../base/store.ts';
+import { isObject } from '../base/values/shape.ts';
+import type { JsonValue, StoreRows, StoreWrite } from '../base/cores/store.ts';
 import type { MemoryPort } from '../pipeline/ports/live-task.ts';
 
 export const memoryTable = 'task-memory';

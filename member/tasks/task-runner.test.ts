@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { never } from '../base/deadline.ts';
-import { err, ok } from '../base/result.ts';
+import { never } from '../base/time/deadline.ts';
+import { err, ok } from '../base/errors/result.ts';
 import type { WriteBody } from '../influx/block.ts';
 import type { PipelineDefinition } from '../pipeline/definition.ts';
 import type { PipelineEnvironment } from '../pipeline/environment.ts';

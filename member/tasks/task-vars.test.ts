@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readVars, rowOfVars, varsOfRow, wireVars, type TaskVars } from './task-vars.ts';
-import type { WireValue } from '../base/wire-value.ts';
+import type { WireValue } from '../base/values/wire-value.ts';
 
 const read = (wire: WireValue): TaskVars => {
   const vars = readVars(wire);

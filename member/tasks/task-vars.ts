@@ -2,14 +2,14 @@
  * A task's variables in three forms: the API format (`{"type","value","description"}`), rows in the store, and script
  * values. Integers are 64-bit, and durations are in nanoseconds.
  */
-import { byteOrder } from '../base/byte-order.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import type { JsonValue } from '../base/store.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import type { JsonValue } from '../base/cores/store.ts';
 import type { ScriptValue } from '../tick/evaluate/value.ts';
 import { varTypes, type Var, type VarType } from '../tick/evaluate/vars.ts';
 import type { LambdaNode } from '../tick/syntax/node.ts';
 import { parseDuration } from '../influx/influxql/duration.ts';
-import { isWireObject, plainJson, type WireValue } from '../base/wire-value.ts';
+import { isWireObject, plainJson, type WireValue } from '../base/values/wire-value.ts';
 
 export type VarValue =
   | { readonly type: 'bool'; readonly value: boolean }

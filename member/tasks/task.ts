@@ -1,10 +1,10 @@
 /** Tasks and templates as the member stores them. */
-import { isPattern } from '../base/placement.ts';
-import { isObject } from '../base/shape.ts';
-import type { JsonValue } from '../base/store.ts';
+import { isPattern } from '../base/cluster/placement.ts';
+import { isObject } from '../base/values/shape.ts';
+import type { JsonValue } from '../base/cores/store.ts';
 import type { Dbrp, TaskType } from '../pipeline/task-types.ts';
 import { rowOfVars, varsOfRow, type TaskVars } from './task-vars.ts';
-import { isWireObject } from '../base/wire-value.ts';
+import { isWireObject } from '../base/values/wire-value.ts';
 
 export type TaskStatus = 'enabled' | 'disabled';
 

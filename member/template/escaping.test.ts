@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { jsonText } from '../base/json-text.ts';
+import { jsonText } from '../base/go/json-text.ts';
 import { escapers } from './html-escapers.ts';
 
 // A surrogate pair, plus each half on its own, because two adjacent halves may form a pair.

@@ -1,9 +1,9 @@
 /** Executes a parsed template with data, as Go's `text/template` does. Error messages are the same as in Go. */
-import { byteOrder } from '../base/byte-order.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import type { TimeZone } from '../base/time-zone.ts';
-import { countText, spend } from '../base/work.ts';
-import { goQuote } from '../base/go-quote.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import type { TimeZone } from '../base/time/time-zone.ts';
+import { countText, spend } from '../base/cores/work.ts';
+import { goQuote } from '../base/go/go-quote.ts';
 import { escapers, type EscaperName } from './html-escapers.ts';
 import type { EscapePlan } from './html-context.ts';
 import { isTrue, methodOf, type ParameterType, type TemplateFunction } from './functions.ts';

@@ -1,12 +1,12 @@
 /** The functions that every template can call, and the methods available on time and duration values. */
-import { byteOrder } from '../base/byte-order.ts';
-import { ownOf } from '../base/own-members.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import { formatGoDuration } from '../base/duration.ts';
-import { decodeUtf8, utf8Length } from '../base/utf8.ts';
-import { daysFromCivil, zeroTimeNs } from '../base/rfc3339.ts';
-import type { TimeZone } from '../base/time-zone.ts';
-import { isPrintable } from '../base/go-quote.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { ownOf } from '../base/values/own-members.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { formatGoDuration } from '../base/time/duration.ts';
+import { decodeUtf8, utf8Length } from '../base/bytes/utf8.ts';
+import { daysFromCivil, zeroTimeNs } from '../base/time/rfc3339.ts';
+import type { TimeZone } from '../base/time/time-zone.ts';
+import { isPrintable } from '../base/go/go-quote.ts';
 import { formatTime, months, shownTime, timeText, weekdays } from './go-time.ts';
 import { printValue, sprint, sprintf, sprintln, typeName } from './printing.ts';
 import { GoDuration, GoEnum, GoInt, GoMap, GoSlice, GoTime, SafeText, type TemplateValue } from './value.ts';

@@ -1,8 +1,8 @@
 /** Encodes template values as JSON the way Go does, with map keys in byte order. */
-import { byteOrder } from '../base/byte-order.ts';
-import { jsonFloat, jsonText } from '../base/json-text.ts';
-import { formatRfc3339 } from '../base/rfc3339.ts';
-import { utc } from '../base/time-zone.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { jsonFloat, jsonText } from '../base/go/json-text.ts';
+import { formatRfc3339 } from '../base/time/rfc3339.ts';
+import { utc } from '../base/time/time-zone.ts';
 import { formatTime } from './go-time.ts';
 import {
   GoDuration,

@@ -1,5 +1,5 @@
 /** Formats times as Go's `time` package does. */
-import { civilTime, type CivilTime } from '../base/rfc3339.ts';
+import { civilTime, type CivilTime } from '../base/time/rfc3339.ts';
 import type { GoTime } from './value.ts';
 
 export const weekdays = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];

@@ -1,4 +1,4 @@
-import { decodeUtf8 } from '../base/utf8.ts';
+import { decodeUtf8 } from '../base/bytes/utf8.ts';
 
 /** Parses a Go string literal in double quotes or backticks. Undefined if it is malformed. */
 export function unquote(literal: string): string | undefined {

@@ -3,9 +3,9 @@
  * surrounding text. A value may be between tags, in an attribute, in a URL, in a script or in a style sheet, and is
  * escaped accordingly.
  */
-import { err, ok, type Result } from '../base/result.ts';
-import { spend } from '../base/work.ts';
-import { goQuote } from '../base/go-quote.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { spend } from '../base/cores/work.ts';
+import { goQuote } from '../base/go/go-quote.ts';
 import type { EscaperName } from './html-escapers.ts';
 import { afterText, describe, EscapeError, startContext, valueStates, type Context } from './html-transitions.ts';
 import { nodeText, positionIn, type Node, type Pipe, type Tree } from './tree.ts';

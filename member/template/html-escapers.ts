@@ -1,5 +1,5 @@
 /** Escapes a value for its HTML context, as Go's `html/template` does. */
-import { spend } from '../base/work.ts';
+import { spend } from '../base/cores/work.ts';
 import { GoDuration, GoEnum, SafeText, type TemplateValue } from './value.ts';
 import { jsonValue } from './go-json.ts';
 import { sprint } from './printing.ts';

@@ -2,8 +2,8 @@
  * Tracks how a template's literal text changes the HTML context (inside a tag, an attribute, a script and so on). Like
  * Go's scanner, it advances by one tag, attribute, quote or comment at a time.
  */
-import { ownOf } from '../base/own-members.ts';
-import { goQuote } from '../base/go-quote.ts';
+import { ownOf } from '../base/values/own-members.ts';
+import { goQuote } from '../base/go/go-quote.ts';
 
 /** These tables map the possible values of `Context`'s fields to the names used in Go's error messages. */
 const goStates = {

@@ -2,7 +2,7 @@
  * Splits a template into tokens as Go's `text/template` does. On error, the last token is an error token with Go's
  * message.
  */
-import { goQuote } from '../base/go-quote.ts';
+import { goQuote } from '../base/go/go-quote.ts';
 import { describeChar } from './printing.ts';
 
 export type TokenKind =

@@ -1,6 +1,6 @@
 /** Parses a template as Go's `text/template` does. Error messages are the same as in Go. */
-import { err, ok, type Result } from '../base/result.ts';
-import { goQuote } from '../base/go-quote.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { goQuote } from '../base/go/go-quote.ts';
 import { lex, type Token, type TokenKind } from './lexer.ts';
 import { unquote, unquoteChar } from './go-unquote.ts';
 import { parseNumber } from './go-number.ts';

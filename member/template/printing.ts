@@ -2,10 +2,10 @@
  * Prints values as Go's `fmt` does: `Sprint`, `Sprintln` and `Sprintf`, including the error messages for invalid
  * formats.
  */
-import { byteOrder } from '../base/byte-order.ts';
-import { spend } from '../base/work.ts';
-import { formatGoDuration } from '../base/duration.ts';
-import { goQuote, isPrintable } from '../base/go-quote.ts';
+import { byteOrder } from '../base/go/byte-order.ts';
+import { spend } from '../base/cores/work.ts';
+import { formatGoDuration } from '../base/time/duration.ts';
+import { goQuote, isPrintable } from '../base/go/go-quote.ts';
 import { formatFloat } from './go-float.ts';
 import { timeText } from './go-time.ts';
 import { GoDuration, GoEnum, GoInt, GoMap, GoSlice, GoStruct, GoTime, SafeText, type TemplateValue } from './value.ts';

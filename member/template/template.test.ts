@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { TimeZone } from '../base/time-zone.ts';
+import type { TimeZone } from '../base/time/time-zone.ts';
 import { postFunctions, compileTemplate, detailsFunctions, renderTemplate } from './template.ts';
 import { anyMap, GoDuration, goStruct, GoTime, stringMap } from './value.ts';
 

@@ -3,9 +3,9 @@
  * times; compiled templates are stateless. Error messages match Go's, because users see them in the API and in task
  * errors.
  */
-import { err, ok, type Result } from '../base/result.ts';
-import { utc, type TimeZone } from '../base/time-zone.ts';
-import { allowPart, sizeProblem, spend } from '../base/work.ts';
+import { err, ok, type Result } from '../base/errors/result.ts';
+import { utc, type TimeZone } from '../base/time/time-zone.ts';
+import { allowPart, sizeProblem, spend } from '../base/cores/work.ts';
 import { runProgram, type Program } from './exec.ts';
 import { builtins, functionOfOne, type TemplateFunction } from './functions.ts';
 import { planEscaping } from './html-context.ts';

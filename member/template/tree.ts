@@ -1,5 +1,5 @@
 /** The syntax tree of a template. In each node, `at` is an index into the template source. */
-import { utf8Length } from '../base/utf8.ts';
+import { utf8Length } from '../base/bytes/utf8.ts';
 
 export interface Tree {
   readonly name: string;

@@ -3,7 +3,7 @@
  * represents an int64. This makes a point's fields print as they do in Kapacitor 1.5.4. The classes below represent
  * the other Go types.
  */
-import { utc, type TimeZone } from '../base/time-zone.ts';
+import { utc, type TimeZone } from '../base/time/time-zone.ts';
 
 export type TemplateValue =
   | null

@@ -5,7 +5,7 @@
  */
 import { useState, type ReactElement, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { ruleNameOf } from '../../member/base/rule-name.ts';
+import { ruleNameOf } from '../../member/base/rules/rule-name.ts';
 import { answerChanges, askedChanges, type SavedEdit } from '../shared/api/confirm-change.ts';
 import { useLab } from '../shared/app/lab-context.tsx';
 import { counted, listed } from '../state/selectors/words.ts';

@@ -4,7 +4,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import type { Place } from '../../electron/contract/app-link.ts';
 import type { Desktop, DesktopAction } from '../../electron/contract/desktop.ts';
 import { filmLine } from '../../electron/contract/film.ts';
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { renderLab, type RenderedLab } from '../testing/render-lab.tsx';
 import { session } from '../shared/app/session.ts';
 import { FilmReader } from '../state/film-file.ts';

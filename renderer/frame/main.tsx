@@ -3,7 +3,7 @@ import { paceDrawing } from '../ui/rest.ts';
 import '../ui/styles.css';
 import { StrictMode, type ReactElement } from 'react';
 import { createRoot } from 'react-dom/client';
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { openBridge } from '../bridge/open-bridge.ts';
 import { ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import { notesKey } from '../shared/player/notes-button.tsx';

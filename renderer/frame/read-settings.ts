@@ -1,6 +1,6 @@
 /** Reads the saved settings. They come from a file, so each value is checked before use. */
 import { z } from 'zod';
-import { isObject } from '../../member/base/shape.ts';
+import { isObject } from '../../member/base/values/shape.ts';
 import {
   dockLimits,
   freshSession,

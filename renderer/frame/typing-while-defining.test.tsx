@@ -1,7 +1,7 @@
 import { EditorView } from '@codemirror/view';
 import { fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 // This screen is lazy-loaded. Importing it here makes it open immediately.
 import '../features/tasks/tasks-screen.tsx';
 import { openNewTask } from '../shared/rules/new-task.ts';

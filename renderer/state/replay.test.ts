@@ -4,7 +4,7 @@ import { differenceOf } from '../../electron/contract/difference.ts';
 import { filmLine } from '../../electron/contract/film.ts';
 import type { ObservationNotice, StateNotice } from '../../electron/contract/notices.ts';
 import { aHost, aMember, memberName } from '../../electron/contract/testing/states.ts';
-import { version } from '../../member/base/version.ts';
+import { version } from '../../member/base/commands/version.ts';
 import { Film } from './film.ts';
 import { feedFilm, feedWorld } from './store.ts';
 

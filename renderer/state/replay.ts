@@ -9,7 +9,7 @@ import type { LabBridge } from '../../electron/contract/bridge.ts';
 import { filmMs } from '../../electron/contract/film.ts';
 import type { ObservationNotice } from '../../electron/contract/notices.ts';
 import type { AlertRecord } from '../../electron/contract/state.ts';
-import { version } from '../../member/base/version.ts';
+import { version } from '../../member/base/commands/version.ts';
 import { Film } from './film.ts';
 import { isNotable } from './selectors/journal.ts';
 import type { World } from './world.ts';

@@ -5,7 +5,7 @@
  */
 import '../ui/styles.css';
 import { createRoot } from 'react-dom/client';
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { App } from '../frame/app.tsx';
 import { restoreSaved } from '../frame/saved-settings.ts';
 import { ClusterTabs } from '../shared/app/cluster-tabs.ts';

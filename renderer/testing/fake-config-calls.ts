@@ -3,7 +3,7 @@ import { alignCommand } from '../../electron/contract/alignment.ts';
 import { configCommand, measureCommand } from '../../electron/contract/config-command.ts';
 import type { Measurement } from '../../electron/contract/configuration.ts';
 import type { HostCalls, RequestName } from '../../electron/contract/requests.ts';
-import { tomlChanges } from '../../member/base/toml-text.ts';
+import { tomlChanges } from '../../member/base/config/toml-text.ts';
 import { FakeComparison } from './fake-comparison.ts';
 import { aMeasurement, FakeConfigs } from './fake-config.ts';
 

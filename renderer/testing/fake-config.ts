@@ -3,8 +3,8 @@
  * can't run in the page.
  */
 import type { ConfigCheck, ConfigValue, Measurement, MemberConfigFile } from '../../electron/contract/configuration.ts';
-import type { Fields } from '../../member/base/config-fields.ts';
-import { tomlEntries, valueText, type TomlChange } from '../../member/base/toml-text.ts';
+import type { Fields } from '../../member/base/config/config-fields.ts';
+import { tomlEntries, valueText, type TomlChange } from '../../member/base/config/toml-text.ts';
 import { tomlValue } from '../../member/config/print.ts';
 import { optionAt, sections, top } from '../../member/config/schema.ts';
 import { wanted } from '../../member/config/value.ts';

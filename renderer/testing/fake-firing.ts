@@ -6,7 +6,7 @@ import { readTagTerms } from '../../member/alerts/matchers/tag-terms.ts';
 import type { FiringAlert } from '../../member/api/firing.ts';
 import type { HistorySummary } from '../../member/api/history-summary.ts';
 import type { HistoryChange, HistoryPage } from '../../member/api/history.ts';
-import { grouped } from '../../member/base/grouped.ts';
+import { grouped } from '../../member/base/values/grouped.ts';
 import type { FakeAnswers } from './fake-api.ts';
 
 export function fakeFiring(state: HostState): FakeAnswers {

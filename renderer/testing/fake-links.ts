@@ -1,7 +1,7 @@
 /** Connects the app to several fake labs. Clicking *New lab* in the UI adds another one. */
 import { windowLink, type HostLinks, type LabBridge } from '../../electron/contract/bridge.ts';
 import type { ClusterList } from '../../electron/contract/state.ts';
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { aPlan, aPlannedHost } from '../../electron/contract/testing/states.ts';
 import { FakeHost } from './fake-host.ts';
 

@@ -1,6 +1,6 @@
 /** Answers a rule's view from the sample data, with the core that the host's program uses. */
-import type { ViewAnswer } from '../../member/base/rule-view.ts';
-import { seeSample } from '../../member/authoring/rule-view/see-sample.ts';
+import type { ViewAnswer } from '../../member/base/rules/rule-view.ts';
+import { seeSample } from '../../electron/authoring/rule-view/see-sample.ts';
 import { defaultPlace } from '../../member/pipeline/task-types.ts';
 import { sampleWrites } from './sample-writes.ts';
 import type { ViewJob } from '../../member/api/rule-view.ts';

@@ -10,7 +10,7 @@ import type { RequestInput, RequestName } from '../../electron/contract/requests
 import type { UnfinishedChange } from '../../electron/contract/rule-change.ts';
 import { ruleCalls } from '../../electron/host/calls/rule-calls.ts';
 import { HostFailure } from '../../electron/host/host-failure.ts';
-import { present } from '../../member/base/assert.ts';
+import { present } from '../../member/base/errors/assert.ts';
 import { App } from '../frame/app.tsx';
 import { freshSession, session, type Session } from '../shared/app/session.ts';
 import { ClusterTabs } from '../shared/app/cluster-tabs.ts';

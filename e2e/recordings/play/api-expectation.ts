@@ -2,7 +2,7 @@
  * Builds the expected response for a recording from two runs of the same request. Values that differ between the runs
  * become placeholders.
  */
-import { isObject } from '../../../member/base/shape.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import type { ApiStep, Expectation, Seen } from './api-recording.ts';
 import { anyUuid, onlyTime, shown } from './difference.ts';
 import { blankAll, type Names } from './placeholders.ts';

@@ -1,7 +1,7 @@
 /** Plays recorded calls to the HTTP API. */
 import { createHmac } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { isObject } from '../../../member/base/shape.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import { recorded } from './api-expectation.ts';
 import type { ApiRecording, ApiStep, LogSession, Seen } from './api-recording.ts';
 import { Arrivals, patienceMs } from './arrivals.ts';

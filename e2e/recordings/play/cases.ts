@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } 
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { isObject } from '../../../member/base/shape.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import { tempFolder } from '../../fixtures/temp-folder.ts';
 import { Arrivals } from './arrivals.ts';
 import type { CaseRecording, CaseStep, Dbrp, Outcome, Refusal, TaskOutcome } from './case-recording.ts';

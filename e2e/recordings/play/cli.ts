@@ -2,7 +2,7 @@
 import { existsSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { isObject } from '../../../member/base/shape.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import { tempFolder } from '../../fixtures/temp-folder.ts';
 import { patienceMs } from './arrivals.ts';
 import { comesTrue } from './comes-true.ts';

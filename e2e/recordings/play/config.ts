@@ -5,8 +5,8 @@
 import { parse } from '@iarna/toml';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isObject } from '../../../member/base/shape.ts';
-import { freePorts } from '../../../member/shell/testing/free-ports.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
+import { freePorts } from '../../../member/io/testing/free-ports.ts';
 import { tempFolder } from '../../fixtures/temp-folder.ts';
 import { comesTrue } from './comes-true.ts';
 import { difference } from './difference.ts';

@@ -1,7 +1,7 @@
 /**
  * Compares a response with the recorded one. Placeholders in recorded strings specify what kind of value is expected.
  */
-import { isObject } from '../../../member/base/shape.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 
 export interface Leeway {
   /** Whether the object or list at this path may contain more than was recorded. */

@@ -1,6 +1,6 @@
 /** Runs alert handlers against fake external services, and compares what those services receive. */
 import { createServer } from 'node:net';
-import { isObject } from '../../../member/base/shape.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import { kafkaBroker } from '../stand-ins/kafka-broker.ts';
 import { mailServer } from '../stand-ins/mail-server.ts';
 import { mqttBroker } from '../stand-ins/mqtt-broker.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '../../../member/base/shape.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import { exchange } from './exchange.ts';
 
 /** Deletes every task, template, replay, recording and topic whose ID contains `id`. */

@@ -8,7 +8,7 @@ import { connect as connectTls } from 'node:tls';
 import { basePath, pingPath } from '../../../member/api/paths.ts';
 import { isProtectedModeText } from '../../../member/api/protected-mode.ts';
 import { listTasks } from '../../../member/api/routes/tasks.ts';
-import { errorText } from '../../../member/base/error-text.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
 import type {
   ConnectionSecrets,
   ConnectionSettings,

@@ -3,7 +3,7 @@
  * through pipes, never on the command line.
  */
 import { spawn } from 'node:child_process';
-import { err, ok } from '../../../member/base/result.ts';
+import { err, ok } from '../../../member/base/errors/result.ts';
 import type { SecretStore } from './secret-store.ts';
 
 interface ToolResult {

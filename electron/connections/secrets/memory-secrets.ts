@@ -1,4 +1,4 @@
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import type { SecretStore } from './secret-store.ts';
 
 /** A store that keeps secrets only until the app exits, for a system without a key store. */

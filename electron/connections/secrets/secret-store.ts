@@ -1,5 +1,5 @@
 /** Stores connection secrets. They are never written to a file in plain text. */
-import type { Result } from '../../../member/base/result.ts';
+import type { Result } from '../../../member/base/errors/result.ts';
 
 export interface SecretStore {
   /** `memory`: secrets are lost when the app exits, so the user is asked for them again. */

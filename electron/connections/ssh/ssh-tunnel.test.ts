@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createServer, get, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
 import { accessTo } from '../access.ts';
 import { aConnection } from '../../contract/testing/states.ts';

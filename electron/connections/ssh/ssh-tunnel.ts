@@ -7,7 +7,7 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
 import { prepareAskpass } from './askpass.ts';
 import { noTunnelsOnWindows, sshFailure, type SshFailure } from './ssh-failure.ts';

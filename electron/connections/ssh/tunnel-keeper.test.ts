@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { err } from '../../../member/base/result.ts';
+import { err } from '../../../member/base/errors/result.ts';
 import { StateStore } from '../../watch/state-store.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
 import { aConnection } from '../../contract/testing/states.ts';

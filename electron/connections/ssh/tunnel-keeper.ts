@@ -1,5 +1,5 @@
 /** Keeps a tunnel open. After a failure, it retries with backoff, unless only the user can fix the problem. */
-import { err, type Result } from '../../../member/base/result.ts';
+import { err, type Result } from '../../../member/base/errors/result.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
 import { needsUser, type SshFailure } from './ssh-failure.ts';
 import { SshTunnel, type Entrance } from './ssh-tunnel.ts';

@@ -1,6 +1,6 @@
 /** A private certificate authority and the certificates that it signs, for tests. */
 import { generateKeyPairSync } from 'node:crypto';
-import { writeCertificate } from '../../../member/shell/rpc/certificate.ts';
+import { writeCertificate } from '../../../member/io/rpc/certificate.ts';
 
 export interface Signed {
   readonly cert: string;

@@ -1,12 +1,12 @@
 /** Says what would happen if one member failed, from what the members report. Has no side effects. */
 import { awayWords, protectedRemedy } from '../member-names.ts';
 import type { MemberDuties } from '../../../member/api/duties.ts';
-import { lengthText } from '../../../member/base/duration.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { forwardingKinds } from '../../../member/base/history-words.ts';
+import { lengthText } from '../../../member/base/time/duration.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { forwardingKinds } from '../../../member/base/alerts/history-words.ts';
 import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 import { nameOf } from '../member-names.ts';
-import type { Result } from '../../../member/base/result.ts';
+import type { Result } from '../../../member/base/errors/result.ts';
 import type { HostState, LabMember } from '../state.ts';
 import type { SurveyedTask } from '../survey.ts';
 import { evidenceOf, witnessWarnings } from './evidence.ts';

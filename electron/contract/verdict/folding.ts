@@ -1,5 +1,5 @@
 /** Folds problems under the problem that has caused them, so that one outage is one entry. */
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { influxConsequences, isCauseOf, type CauseName } from '../../../member/health/warnings/warning.ts';
 import type { Evidence } from './evidence.ts';
 import { weights, type Problem } from './problem.ts';

@@ -1,5 +1,5 @@
 /** Whether the members run, and form one cluster. */
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { protectedRemedy } from '../member-names.ts';
 import type { MemberView } from '../state.ts';
 import { latestAnswerAt, type Evidence, type Witness } from './evidence.ts';

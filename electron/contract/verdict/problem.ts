@@ -1,6 +1,6 @@
 /** One thing that is wrong with a cluster, as the verdict lists it. */
-import { listed } from '../../../member/base/few-names.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { listed } from '../../../member/base/text/few-names.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { taskWarningKinds } from '../../../member/health/tasks/causes.ts';
 import type { WarningFacts } from '../../../member/health/warnings/warning-kind.ts';
 import type { CauseName } from '../../../member/health/warnings/warning.ts';

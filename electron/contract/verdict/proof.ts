@@ -1,6 +1,6 @@
 /** That nobody warns is not enough for green. Some rule must get data from outside, and reach a handler. */
-import { bridgeRelease } from '../../../member/base/cluster-version.ts';
-import { isErrorOf } from '../../../member/base/error-words.ts';
+import { bridgeRelease } from '../../../member/base/cluster/cluster-version.ts';
+import { isErrorOf } from '../../../member/base/errors/error-words.ts';
 import type { Witness } from './evidence.ts';
 import { inList, isTrouble, problem, withVerb, type Problem, type Weight } from './problem.ts';
 

@@ -1,5 +1,5 @@
 /** What only a look at all of InfluxData's servers together shows. Our members compare themselves. */
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { isEnabled, isWorking, type SurveyedTask } from '../survey.ts';
 import { latestAnswerAt, type Witness } from './evidence.ts';
 import { deploymentMs, inList, problem, type Problem } from './problem.ts';

@@ -1,6 +1,6 @@
 /** Finds the rules that would be left to members which are still warming up (rules D32 and D49). */
 import type { MemberDuties } from '../../../member/api/duties.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { withWarmTime } from '../../../member/health/tasks/warming-up.ts';
 import { inList } from './problem.ts';
 

@@ -1,7 +1,7 @@
 /** Runs `check-scripts`, and the other programs that run scripts, which must not hold up the app. */
 import { execFile } from 'node:child_process';
 import type { z } from 'zod';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 
 const compileLimitMs = 60_000;

@@ -1,6 +1,6 @@
 /** Says where `alertsEndWhenGone` has no effect. InfluxData's Kapacitor accepts the var, so nothing else would tell. */
 import { getMemberAbilities } from '../../../member/api/routes/cluster.ts';
-import { isTooOld } from '../../../member/base/cluster-version.ts';
+import { isTooOld } from '../../../member/base/cluster/cluster-version.ts';
 import type { Change, ChecksByChange } from '../change.ts';
 import type { Outlines } from '../routes/outlines.ts';
 import type { ReachedMember } from '../server/reached-member.ts';

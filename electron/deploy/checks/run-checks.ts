@@ -5,7 +5,7 @@
 import { isUnavailable } from '../../../member/api/client.ts';
 import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import { listLoaded } from '../../../member/api/routes/cluster.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { Programs } from '../../system/programs.ts';
 import { withChecks, withDependentsBlocked, type Change, type Member, type Step } from '../change.ts';
 import { affectedTasks, isTask } from '../definition.ts';

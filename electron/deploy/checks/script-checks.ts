@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { isUnavailable } from '../../../member/api/client.ts';
 import { getCluster } from '../../../member/api/routes/cluster.ts';
 import { getDebugVars } from '../../../member/api/routes/server.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
 import type { Change, ChecksByChange, Member } from '../change.ts';
 import { isHandler, type Definition } from '../definition.ts';

@@ -1,7 +1,7 @@
 /** Checks whether the members can run the new and changed handlers. */
 import { findOwnOption } from '../../../member/api/own-options.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { errorCheck, warningCheck, type Change, type ChecksByChange } from '../change.ts';
 import { isHandler } from '../definition.ts';

@@ -7,7 +7,7 @@ import {
   type TrialJob,
   type TrialResult,
 } from '../../../member/api/trial.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
 import { sampleTemplateTasks } from '../../contract/template-sample.ts';
 import {

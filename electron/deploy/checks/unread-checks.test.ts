@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { err } from '../../../member/base/result.ts';
+import { err } from '../../../member/base/errors/result.ts';
 import { readDefinitions } from '../server/definitions.ts';
 import { stubClient } from '../testing/stub-client.ts';
 import { probeReplacement } from '../write/writer.ts';

@@ -1,8 +1,8 @@
 /** Finds the definitions that only the cluster has, and decides which of them may be deleted. Has no side effects. */
 import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import type { IgnoredFile, Project } from '../../../member/api/project.ts';
-import { matchesAny } from '../../../member/base/placement.ts';
-import { settingsFile } from '../../../member/base/project-files.ts';
+import { matchesAny } from '../../../member/base/cluster/placement.ts';
+import { settingsFile } from '../../../member/base/files/project-files.ts';
 import type { DefinitionName } from '../../contract/connections.ts';
 import {
   definitionKey,

@@ -1,6 +1,6 @@
 /** A new task whose files name no database gets one by default, and a deployed task keeps its own. This module says what follows. */
 import type { ProjectFinding } from '../../../member/api/project.ts';
-import { isErrorOf } from '../../../member/base/error-words.ts';
+import { isErrorOf } from '../../../member/base/errors/error-words.ts';
 import type { Change, Member } from '../change.ts';
 import { isTask } from '../definition.ts';
 import type { ProjectEntry } from './project-changes.ts';

@@ -12,10 +12,10 @@ import {
   withPlaceholder,
   type FoundSecret,
   type Replace,
-} from '../../../member/base/find-secrets.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { isObject } from '../../../member/base/shape.ts';
-import { fitsPieces } from '../../../member/base/text-search.ts';
+} from '../../../member/base/secrets/find-secrets.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
+import { fitsPieces } from '../../../member/base/text/text-search.ts';
 import { asSent, groupDefinitions, isHandler, isTask, mapTexts, textsIn, type Definition } from '../definition.ts';
 import { withoutSecrets } from '../secrets.ts';
 import type { HandlerDefinition } from '../server/definitions.ts';

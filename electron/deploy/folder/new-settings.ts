@@ -1,6 +1,6 @@
 /** The `kapacitor-lab.yaml` that `init` and `export` write. */
 import { randomBytes } from 'node:crypto';
-import { formatVersions } from '../../../member/base/format-version.ts';
+import { formatVersions } from '../../../member/base/files/format-version.ts';
 
 export function newSettings({ hasId } = { hasId: true }): string {
   const id = `# Marks this project's maintenance windows, so that apply ends one when its file goes. A copy of the project needs another id.

@@ -3,9 +3,9 @@
  * remove some long words from URLs. A plan must show no change for that while a cluster is upgraded. Has no side effects.
  */
 import { diffArrays } from 'diff';
-import { placeholder } from '../../../member/base/find-secrets.ts';
-import { ownOf } from '../../../member/base/own-members.ts';
-import { isObject } from '../../../member/base/shape.ts';
+import { placeholder } from '../../../member/base/secrets/find-secrets.ts';
+import { ownOf } from '../../../member/base/values/own-members.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import { mapTexts, textsIn, type Definition } from '../definition.ts';
 import { longWords, secretMark, withOldMarks } from './kept-secrets.ts';
 

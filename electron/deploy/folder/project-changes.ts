@@ -4,13 +4,13 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Project, ProjectFile } from '../../../member/api/project.ts';
-import { scriptWithDatabases, declaresDatabases } from '../../../member/base/dbrp-statement.ts';
-import { parseGoDuration } from '../../../member/base/duration.ts';
-import { formatVersions } from '../../../member/base/format-version.ts';
-import { belongsAt, matchesAny } from '../../../member/base/placement.ts';
-import { settingsFile } from '../../../member/base/project-files.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { isObject } from '../../../member/base/shape.ts';
+import { scriptWithDatabases, declaresDatabases } from '../../../member/base/rules/dbrp-statement.ts';
+import { parseGoDuration } from '../../../member/base/time/duration.ts';
+import { formatVersions } from '../../../member/base/files/format-version.ts';
+import { belongsAt, matchesAny } from '../../../member/base/cluster/placement.ts';
+import { settingsFile } from '../../../member/base/files/project-files.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
 import { errorCheck, withChecks, type Change, type Member, type Step } from '../change.ts';
 import { compare, type Conflict, type MemberVersion } from '../compare.ts';

@@ -3,15 +3,15 @@ import fs from 'node:fs';
 import { mkdir, readdir, realpath } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { errorText } from '../../../member/base/error-text.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
 import {
   isFlatPath,
   isProjectPath,
   pathsBelow,
   testEnding,
   unloadedFolderOf,
-} from '../../../member/base/project-files.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+} from '../../../member/base/files/project-files.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { FolderListing } from '../../contract/project.ts';
 import { savedText } from '../../system/saved-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';

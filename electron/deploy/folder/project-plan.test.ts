@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { projectFor } from '../../../member/authoring/shell/project/project-order.ts';
+import { projectFor } from '../../authoring/io/project/project-order.ts';
 import { groupDefinitions } from '../definition.ts';
 import { projectEntries } from './project-changes.ts';
 import { projectPlan } from './project-plan.ts';

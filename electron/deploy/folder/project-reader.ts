@@ -4,7 +4,7 @@
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import type { Project, ProjectOrder } from '../../../member/api/project.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 import { withPlainEndings } from './project-folder.ts';
 

@@ -1,9 +1,9 @@
 /** Decides which values a plan's diff hides, and says what happens to them. This module has no side effects. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Project } from '../../../member/api/project.ts';
-import { isPlainWord } from '../../../member/base/hide-secrets.ts';
-import { optionParts, optionPathText, splitOptionPath } from '../../../member/base/option-path.ts';
-import { isSecret } from '../../../member/base/secret.ts';
+import { isPlainWord } from '../../../member/base/secrets/hide-secrets.ts';
+import { optionParts, optionPathText, splitOptionPath } from '../../contract/option-path.ts';
+import { isSecret } from '../../../member/base/secrets/secret.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { noteCheck, warningCheck, type Step } from '../change.ts';
 import { groupDefinitions, isHandler, type Definition } from '../definition.ts';

@@ -3,7 +3,7 @@
  * current version. This way each member keeps its secrets and any changes that were made on it directly. A change that
  * can't be merged safely gets an error that says why. This module has no side effects.
  */
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { errorCheck, noteCheck, type Change, type Member } from '../change.ts';
 import {
   compare,

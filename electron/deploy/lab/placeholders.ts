@@ -2,7 +2,7 @@
  * Finds the places where `withoutSecrets` removed a secret from a lab's definitions, so that incomplete definitions are
  * never rolled out. This module has no side effects.
  */
-import { placeholder } from '../../../member/base/find-secrets.ts';
+import { placeholder } from '../../../member/base/secrets/find-secrets.ts';
 import { asSent, textsIn, type Definition } from '../definition.ts';
 
 /** It ends at a nested URL, so that each part of a text is scanned once. */

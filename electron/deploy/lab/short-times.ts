@@ -2,7 +2,7 @@
  * Shortens the times among a task's vars, and puts them back. A shortened var says in its description what it was, so
  * it can be put back even after the app has crashed, or in a lab that was made from a profile. Has no side effects.
  */
-import { formatGoDuration, parseGoDuration } from '../../../member/base/duration.ts';
+import { formatGoDuration, parseGoDuration } from '../../../member/base/time/duration.ts';
 import type { Definitions, TaskDefinition } from '../server/definitions.ts';
 
 export type TaskVars = Readonly<Record<string, Readonly<Record<string, unknown>>>>;

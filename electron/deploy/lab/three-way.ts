@@ -4,7 +4,7 @@
  */
 import { diffArrays } from 'diff';
 import { isDeepStrictEqual } from 'node:util';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { redactDefinition, isTask, type Definition } from '../definition.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** The outlines of the scripts that one plan looks at. Members mostly have the same ones, so each is compiled once. */
 import { digests } from '../../../member/api/hidden.ts';
-import type { WireValue } from '../../../member/base/wire-value.ts';
+import type { WireValue } from '../../../member/base/values/wire-value.ts';
 import { wiringOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import type { Outline } from '../../../member/health/routes/outline.ts';
 import { compileOutline, turnTaker } from '../../watch/outlines.ts';

@@ -1,8 +1,8 @@
 /** What changes do to the routes of all tasks, also of those that they don't touch. Only GET requests are sent. */
-import { ignoredRules } from '../../../member/base/check-ignore.ts';
-import { fewNames } from '../../../member/base/few-names.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ignoredRules } from '../../contract/check-ignore.ts';
+import { fewNames } from '../../../member/base/text/few-names.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { routesOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import type { Outline } from '../../../member/health/routes/outline.ts';
 import type { Loss } from '../../../member/health/routes/reach.ts';

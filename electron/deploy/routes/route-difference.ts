@@ -1,5 +1,5 @@
 /** Compares a task's routes before and after a plan. This module has no side effects. */
-import { fewNames } from '../../../member/base/few-names.ts';
+import { fewNames } from '../../../member/base/text/few-names.ts';
 import type { KnownOutline } from '../../../member/health/routes/outline.ts';
 import {
   bestRole,

@@ -1,6 +1,6 @@
 /** The stages of a rule's change that wait for its receivers. */
 import { listFiring, sendRefusedAgain } from '../../../member/api/routes/alerts.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import type { IntentOf, RuleAlert, RuleFailure } from '../../contract/rule-change.ts';
 import { resendMoved } from '../write/moved-alerts.ts';
 import { awaitDelivery, type Delivery, type DeliveryQuestion } from '../write/undelivered.ts';

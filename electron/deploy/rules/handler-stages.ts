@@ -2,7 +2,7 @@
 import type { FiringAlert } from '../../../member/api/firing.ts';
 import { sendRefusedAgain } from '../../../member/api/routes/alerts.ts';
 import { listHandlers } from '../../../member/api/routes/topics.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { RuleChoice, RuleFailure, RuleHandler, RuleTargets } from '../../contract/rule-change.ts';
 import { isSameReceiver } from '../../contract/rule-handler.ts';
 import type { Step } from '../change.ts';

@@ -1,5 +1,5 @@
 /** Plans the deletion of a rule, of a template or of earlier destinations, and the undo of a deletion. */
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { IntentOf, RuleChoice, RuleFailure, RuleIntent, RuleTargets } from '../../contract/rule-change.ts';
 import { isFormerHandler } from '../../contract/rule-handler.ts';
 import { clearReasons } from '../../contract/stranded.ts';

@@ -2,8 +2,8 @@
 import type { ApiClient } from '../../../member/api/client.ts';
 import type { HistoryChange } from '../../../member/api/history.ts';
 import { updateTask } from '../../../member/api/routes/tasks.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { inlineTopicName, taskOfTopic } from '../../../member/base/script-topic.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { inlineTopicName, taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { levelsOfMatch, topicsFrom } from '../../../member/handlers/routes/routes.ts';
 import { alertsIn } from '../../../member/health/routes/outline.ts';
 import {

@@ -4,8 +4,8 @@
  */
 import { firingKey } from '../../../member/api/firing-account.ts';
 import { createTemplate, listTemplates, updateTemplate } from '../../../member/api/routes/tasks.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { topicsIn } from '../../../member/health/routes/outline.ts';
 import { defineWords } from '../../contract/kapacitor-command.ts';
 import type { IntentOf, RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';

@@ -1,5 +1,5 @@
 /** Plans the changes that keep a rule's definition: enabling, disabling and reloading it. */
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { IntentOf, RuleChoice, RuleFailure, RuleTargets } from '../../contract/rule-change.ts';
 import { clearReasons } from '../../contract/stranded.ts';
 import { switchRequest } from '../../contract/task-requests.ts';

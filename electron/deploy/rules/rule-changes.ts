@@ -1,8 +1,8 @@
 /** The one engine behind the app's changes of a rule. It keeps each plan until the user has answered its questions. */
 import { randomUUID } from 'node:crypto';
 import { firingKey } from '../../../member/api/firing-account.ts';
-import { errorText } from '../../../member/base/error-text.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import {
   notRecorded,
   plainIntent,

@@ -3,7 +3,7 @@
  * takes nothing back that has worked. The outcome says what is left, and planning the same intent again finishes it.
  */
 import type { ApiClient } from '../../../member/api/client.ts';
-import { listed } from '../../../member/base/few-names.ts';
+import { listed } from '../../../member/base/text/few-names.ts';
 import type {
   MemberOutcome,
   RuleChoice,

@@ -1,6 +1,6 @@
 /** Reads a rule as the members have it before it is deleted or renamed. */
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import type { RuleFailure, RuleTargets } from '../../contract/rule-change.ts';
 import { isHandlerOf } from '../../contract/rule-handler.ts';
 import { alertTopicsOf } from '../../contract/stranded.ts';

@@ -3,8 +3,8 @@
  * user is asked, or before a retry, *Finish* or *Undo*. Versions are known by short digests, so that they can be stored.
  */
 import { createHash } from 'node:crypto';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import type { RuleFailure, RuleHandler, RuleIntent, SeenVersions } from '../../contract/rule-change.ts';
 import { handlerIdOf, isFormerHandler, renamedHandler } from '../../contract/rule-handler.ts';
 import { isHandler, isTask, withSortedKeys, type Definition } from '../definition.ts';

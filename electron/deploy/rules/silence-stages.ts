@@ -1,8 +1,8 @@
 /** The silences of a rule's change: the copies for a new name, and the one that keeps a rule quiet while it is deleted. */
 import { createSilence, endSilence, listSilences } from '../../../member/api/routes/alerts.ts';
 import type { SilenceRequest, SilenceView } from '../../../member/api/silences.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import type { RuleFailure } from '../../contract/rule-change.ts';
 import { commandWords } from '../../contract/silence-command.ts';
 import { failureCause } from '../server/read-failure.ts';

@@ -2,8 +2,8 @@
 import type { ApiClient } from '../../../member/api/client.ts';
 import type { ChangeRequest } from '../../../member/api/routes/route.ts';
 import { getTask } from '../../../member/api/routes/tasks.ts';
-import { declaresDatabases } from '../../../member/base/dbrp-statement.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { declaresDatabases } from '../../../member/base/rules/dbrp-statement.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { defineWords } from '../../contract/kapacitor-command.ts';
 import type { RuleFailure, RuleTargets } from '../../contract/rule-change.ts';
 import { isBeyondPatch } from '../../contract/task-requests.ts';

@@ -16,7 +16,7 @@ import { fetchNamelessTemplates } from '../../../member/api/routes/nameless-temp
 import type { ReadRequest } from '../../../member/api/routes/route.ts';
 import type { TaskBody } from '../../../member/api/routes/tasks.ts';
 import { listTopics } from '../../../member/api/routes/topics.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { failureCause } from './read-failure.ts';
 
 export type TemplateDefinition = z.infer<typeof templateSchema>;

@@ -1,8 +1,8 @@
 /** Finds the Flux tasks of Kapacitor 1.6 to 1.8, which list them under a route of their own. */
 import type { ApiClient } from '../../../member/api/client.ts';
 import { listFluxTasks } from '../../../member/api/routes/tasks.ts';
-import { declined } from '../../../member/base/declined.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { declined } from '../../../member/base/rules/declined.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { Definitions } from './definitions.ts';
 
 const pageSize = 100;

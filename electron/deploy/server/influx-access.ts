@@ -3,7 +3,7 @@ import { isUnavailable, type ApiClient } from '../../../member/api/client.ts';
 import { getSources } from '../../../member/api/routes/cluster.ts';
 import { getConfig } from '../../../member/api/routes/config.ts';
 import type { MemberSources } from '../../../member/api/sources.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { optionsBySection } from './overrides.ts';
 import { couldNotCheck } from './read-failure.ts';
 

@@ -3,7 +3,7 @@ import { isUnavailable } from '../../../member/api/client.ts';
 import { declareIntended, getTaskStateCounts } from '../../../member/api/routes/cluster.ts';
 import { listTasks } from '../../../member/api/routes/tasks.ts';
 import type { Intention } from '../../../member/api/task-health.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { Loss } from '../../../member/health/routes/reach.ts';
 import type { ReachedMember } from './reached-member.ts';
 import { couldNotCheck } from './read-failure.ts';

@@ -2,7 +2,7 @@
 import type { ApiClient, ApiResult } from '../../../member/api/client.ts';
 import type { HistoryChange } from '../../../member/api/history.ts';
 import { getHistory } from '../../../member/api/routes/alerts.ts';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 
 type AlertFilter = { readonly id: string } & ({ readonly topic: string } | { readonly task: string });
 

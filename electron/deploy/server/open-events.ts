@@ -3,7 +3,7 @@ import type { CarriedAlert } from '../../../member/api/carried-alerts.ts';
 import type { ApiClient, ApiError, ApiResult } from '../../../member/api/client.ts';
 import { isMisrouted } from '../../../member/api/odd-entries.ts';
 import { listEvents, listTopics } from '../../../member/api/routes/topics.ts';
-import { err, ok } from '../../../member/base/result.ts';
+import { err, ok } from '../../../member/base/errors/result.ts';
 import { didNotList } from './read-failure.ts';
 
 interface OpenEvents {

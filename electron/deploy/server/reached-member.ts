@@ -1,5 +1,5 @@
 import type { ApiClient } from '../../../member/api/client.ts';
-import type { Result } from '../../../member/base/result.ts';
+import type { Result } from '../../../member/base/errors/result.ts';
 import { readDefinitions, type Definitions } from './definitions.ts';
 
 /** A member that responds, with the client for its API. */

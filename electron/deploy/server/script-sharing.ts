@@ -1,8 +1,8 @@
 /** Asks members whether they share the handlers in scripts, and says what follows from that. */
 import { isUnavailable } from '../../../member/api/client.ts';
 import { getMemberAbilities } from '../../../member/api/routes/cluster.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { sharingOption } from '../../../member/base/script-topic.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { sharingOption } from '../../../member/base/rules/script-topic.ts';
 import type { ReachedMember } from './reached-member.ts';
 import { couldNotCheck } from './read-failure.ts';
 

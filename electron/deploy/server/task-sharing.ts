@@ -2,7 +2,7 @@
 import { isUnavailable } from '../../../member/api/client.ts';
 import { getCluster, getSharedTasks } from '../../../member/api/routes/cluster.ts';
 import type { SharedTasksView } from '../../../member/api/shared-tasks.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { ReachedMember } from './reached-member.ts';
 import { failureCause } from './read-failure.ts';
 

@@ -3,7 +3,7 @@ import type { ApiClient } from '../../../member/api/client.ts';
 import { createSilence, endSilence, listSilences } from '../../../member/api/routes/alerts.ts';
 import type { ChangeRequest } from '../../../member/api/routes/route.ts';
 import type { SilenceView } from '../../../member/api/silences.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
 import { failureCause } from '../server/read-failure.ts';
 import type { SilenceGroup, SilenceStep } from './silence-plan.ts';

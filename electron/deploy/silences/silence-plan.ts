@@ -1,10 +1,10 @@
 /** Compares a project's maintenance windows with a cluster's silences (project-files.md#maintenance-windows). Has no side effects. */
 import type { Project, ProjectSilence } from '../../../member/api/project.ts';
 import type { SilenceView } from '../../../member/api/silences.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { matchesAny } from '../../../member/base/placement.ts';
-import { isSilencePath, settingsFile, unloadedFolderOf } from '../../../member/base/project-files.ts';
-import { isEndedByProject, projectAuthor, windowMarkOf } from '../../../member/base/project-silence.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { matchesAny } from '../../../member/base/cluster/placement.ts';
+import { isSilencePath, settingsFile, unloadedFolderOf } from '../../../member/base/files/project-files.ts';
+import { isEndedByProject, projectAuthor, windowMarkOf } from '../../../member/base/alerts/project-silence.ts';
 import { readInPart } from '../folder/extras.ts';
 import { silenceText, withoutPastStart } from './silence-file.ts';
 

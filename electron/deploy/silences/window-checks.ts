@@ -1,7 +1,7 @@
 /** Checks a project's maintenance windows against its rules and the last day's series (project-files.md#maintenance-windows). */
 import { reachResults, type ReachJob, type WindowFinding } from '../../../member/api/trial.ts';
-import { ignoredRules } from '../../../member/base/check-ignore.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ignoredRules } from '../../contract/check-ignore.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { passesOn } from '../../../member/handlers/routes/routes.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import { runChecker } from '../checks/checker.ts';

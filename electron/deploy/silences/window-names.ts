@@ -1,7 +1,7 @@
 /** Turns the names of rules in maintenance windows into IDs. Members store IDs, so only those can be compared. */
-import { findOddSyntax } from '../../../member/base/pattern-syntax.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { namedTask, resolveTaskName, type NamedTask } from '../../../member/base/rule-name.ts';
+import { findOddSyntax } from '../../../member/base/alerts/pattern-syntax.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { namedTask, resolveTaskName, type NamedTask } from '../../../member/base/rules/rule-name.ts';
 import { tasksAfter } from '../checks/tasks-after.ts';
 import type { PlanSource } from '../folder/project-plan.ts';
 import type { Plan } from '../plan.ts';

@@ -1,5 +1,5 @@
 import type { ApiClient } from '../../../member/api/client.ts';
-import { compileGlob } from '../../../member/base/glob.ts';
+import { compileGlob } from '../../../member/base/go/glob.ts';
 import { stubClient } from './stub-client.ts';
 
 const script = 'stream|from()|log()';

@@ -1,6 +1,6 @@
 import { ApiClient } from '../../../member/api/client.ts';
 import type { ApiRequest } from '../../../member/api/routes/route.ts';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 
 /** A real client without a server. `answer` gives the JSON of a success, or the status of a failure. */
 export function stubClient(answer: (request: ApiRequest) => object | number): ApiClient {

@@ -4,7 +4,7 @@
  */
 import type { ApiClient } from '../../../member/api/client.ts';
 import { listTopics } from '../../../member/api/routes/topics.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { nameOfStep, type Member, type Step } from '../change.ts';
 import { compareDefinition, type MemberVersion, type Policy, type Wanted } from '../compare.ts';
 import {

@@ -8,7 +8,7 @@ import {
 } from '../../../member/api/client.ts';
 import { getDebugVars } from '../../../member/api/routes/server.ts';
 import { getTask, listTasks, type TaskBody } from '../../../member/api/routes/tasks.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { Outline } from '../../../member/health/routes/outline.ts';
 import { countsIn } from '../../contract/member-counts.ts';
 import { taskCounts } from '../../contract/task-counts.ts';

@@ -2,7 +2,7 @@
  * While an owner of a topic is away, the topic's handlers can't be changed (rule D24). What needs such a change must
  * wait too, or its alerts would go to the old receiver, or to none.
  */
-import { inlineTopicName } from '../../../member/base/script-topic.ts';
+import { inlineTopicName } from '../../../member/base/rules/script-topic.ts';
 import { topicsFrom, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import { alertsIn } from '../../../member/health/routes/outline.ts';
 import { canRollOut } from '../../contract/connections.ts';

@@ -4,8 +4,8 @@ import { slashCause } from '../../../member/api/odd-entries.ts';
 import { listFiring } from '../../../member/api/routes/alerts.ts';
 import { putCarriedAlerts } from '../../../member/api/routes/cluster.ts';
 import { listTopics } from '../../../member/api/routes/topics.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { fetchOpenEvents } from '../server/open-events.ts';
 import { couldNotCheck, didNotList, failureCause } from '../server/read-failure.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { ApiClient } from '../../../member/api/client.ts';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
 import type { RolloutState } from '../../contract/connections.ts';
 import { retryingClient } from '../../watch/api-transport.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { retryingClient } from '../../watch/api-transport.ts';
 import { readMembers } from '../checks/run-checks.ts';
 import { compare } from '../compare.ts';

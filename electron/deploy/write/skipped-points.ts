@@ -3,7 +3,7 @@
  * neither a plan's trial nor the watch after a write counts that as a fault. This module has no side effects.
  */
 import type { TaskBody } from '../../../member/api/routes/tasks.ts';
-import { isErrorOf } from '../../../member/base/error-words.ts';
+import { isErrorOf } from '../../../member/base/errors/error-words.ts';
 import { alertsIn, type Outline } from '../../../member/health/routes/outline.ts';
 
 /** What the plan's trial has found out about one task. */

@@ -1,4 +1,4 @@
-import type { Result } from '../../../member/base/result.ts';
+import type { Result } from '../../../member/base/errors/result.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../../contract/connections.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
 import { readAddress } from '../../connections/address.ts';

@@ -1,9 +1,9 @@
 /** Keeps the window's unsaved scripts in one file, so that they survive a reload and a restart. */
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { formatVersions } from '../../../member/base/format-version.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { isObject } from '../../../member/base/shape.ts';
+import { formatVersions } from '../../../member/base/files/format-version.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import { savedJson } from '../../system/saved-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { HostFailure } from '../host-failure.ts';

@@ -1,4 +1,4 @@
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { markCommand, withMark } from '../../contract/marks.ts';
 import { commandLine } from '../../contract/shell-word.ts';
 import type { Lab } from '../../lab/lab.ts';

@@ -1,9 +1,9 @@
 /** The folder that a lab follows, and exports into such a folder (projects.md). */
 import { mkdir } from 'node:fs/promises';
 import { parse, join } from 'node:path';
-import { errorText } from '../../../member/base/error-text.ts';
-import { loadFolders } from '../../../member/base/project-files.ts';
-import type { Result } from '../../../member/base/result.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
+import { loadFolders } from '../../../member/base/files/project-files.ts';
+import type { Result } from '../../../member/base/errors/result.ts';
 import type { ApiClient } from '../../../member/api/client.ts';
 import type { ExportResult, ProjectState } from '../../contract/project.ts';
 import { readDefinitions } from '../../deploy/server/definitions.ts';

@@ -3,7 +3,7 @@
  * it is confirmed, logged and shown like any other.
  */
 import { ApiClient, type Transport } from '../../../member/api/client.ts';
-import { err, ok } from '../../../member/base/result.ts';
+import { err, ok } from '../../../member/base/errors/result.ts';
 import { kapacitorCommand } from '../../contract/kapacitor-command.ts';
 import { areOriginals } from '../../contract/originals.ts';
 import { inSequence } from '../../contract/shell-word.ts';

@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { formatVersions } from '../../../member/base/format-version.ts';
-import { isObject } from '../../../member/base/shape.ts';
+import { formatVersions } from '../../../member/base/files/format-version.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import { savedJson } from '../../system/saved-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import type { CallGroup } from './call-group.ts';

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
-import { errorText } from '../../../member/base/error-text.ts';
-import { testEnding } from '../../../member/base/project-files.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
+import { testEnding } from '../../../member/base/files/project-files.ts';
 import { requests, testResult } from '../../contract/requests.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { runForOutput } from '../../lab/processes/run-program.ts';

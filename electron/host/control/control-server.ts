@@ -5,7 +5,7 @@
  */
 import { chmodSync, mkdirSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { Answer } from '../../contract/bridge.ts';
 import { controlAddress } from '../../lab/storage/lab-files.ts';
 import { isSupervised } from './control-client.ts';

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import type { Answer } from '../../contract/bridge.ts';
 import { decode, encode } from '../../contract/codec.ts';
 import type { ConnectionSettings } from '../../contract/connections.ts';

@@ -2,7 +2,7 @@
  * Gives this process's pages access to one lab. If another process, such as `kapacitor-lab up`, is running the lab,
  * pages are connected to that process. After that process exits, the user can start the lab from this one.
  */
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import type { LabFolder } from '../../lab/storage/lab-folder.ts';
 import { attach, supervisorOf } from '../control/control-client.ts';
 import type { OpenedHost } from '../open-host.ts';

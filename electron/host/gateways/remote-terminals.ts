@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { relayedUrl } from '../../../member/api/relay.ts';
-import { err, ok } from '../../../member/base/result.ts';
+import { err, ok } from '../../../member/base/errors/result.ts';
 import {
   openRelay,
   refusal,

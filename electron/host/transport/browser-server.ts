@@ -12,7 +12,7 @@ import { dirname, join, normalize } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { portOffset } from '../../lab/provisioning/port-offset.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { isOwnCall } from '../../lab/access/own-call.ts';
 import { freshSecret, isSameSecret } from '../../lab/access/secret.ts';
 import { writeWhole } from '../../system/write-whole.ts';

@@ -2,7 +2,7 @@
  * Serves the given calls and streams to the UI, as defined in electron/contract. Every input is validated before use,
  * and every failure is returned as a value.
  */
-import { errorStack } from '../../../member/base/error-text.ts';
+import { errorStack } from '../../../member/base/errors/error-text.ts';
 import type { Answer } from '../../contract/bridge.ts';
 import { streams, type StreamName, type StreamNotice, type StreamParameter } from '../../contract/notices.ts';
 import { requests, type HostCalls, type HostError, type RequestName } from '../../contract/requests.ts';

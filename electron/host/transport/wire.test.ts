@@ -7,7 +7,7 @@ import type { StateNotice } from '../../contract/notices.ts';
 import { wireBridge, type WireBridge } from '../../contract/client/wire-bridge.ts';
 import { Lab } from '../../lab/lab.ts';
 import { ScenarioPlayer } from '../../lab/scenarios/scenario-player.ts';
-import { until } from '../../../member/shell/testing/until.ts';
+import { until } from '../../../member/io/testing/until.ts';
 import { createHost, type Host } from '../host.ts';
 import { serveContract, type Served } from './serve-contract.ts';
 import { settingsCalls } from '../calls/settings-calls.ts';

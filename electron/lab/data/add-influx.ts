@@ -1,9 +1,9 @@
 /** Gives a running lab an InfluxDB of its own, for the queries that the lab can't answer itself. */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { present } from '../../../member/base/assert.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { present } from '../../../member/base/errors/assert.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { recentDataLimitChars } from '../../contract/sample-data.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { httpCall } from '../../watch/http-call.ts';

@@ -2,7 +2,7 @@
 import type { ApiClient } from '../../../member/api/client.ts';
 import { createTask, getTask, scriptFields } from '../../../member/api/routes/tasks.ts';
 import { createHandler, getHandler } from '../../../member/api/routes/topics.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 
 export interface NewTask {
   readonly id: string;

@@ -1,5 +1,5 @@
 /** Gives the members of a running lab the sample tasks and handlers. */
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { clientOf, type LabContext } from '../lab-context.ts';
 import { foreignControl } from '../processes/member-processes.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { err, ok } from '../../../member/base/result.ts';
+import { err, ok } from '../../../member/base/errors/result.ts';
 import { Follower } from './follower.ts';
 
 beforeEach(() => void vi.useFakeTimers({ now: 1_000_000 }));

@@ -8,7 +8,7 @@ import {
   type FollowJob,
 } from '../../../member/api/follow.ts';
 import type { MeasurementName, TimedLines } from '../../../member/api/lab-store.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { Following } from '../../contract/following.ts';
 
 /** One read from production's InfluxDB. */

@@ -1,6 +1,6 @@
 /** Writes the sample data and the user's series, once a second. */
-import { present } from '../../../member/base/assert.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { present } from '../../../member/base/errors/assert.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { samplePlace } from '../../contract/lab-series.ts';
 import type { RecentWrite, RequestOutput } from '../../contract/requests.ts';
 import type { DataSource } from '../../contract/state.ts';

@@ -4,7 +4,7 @@
  */
 import { delimiter, join, resolve } from 'node:path';
 import { accessSync, constants } from 'node:fs';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 import { httpCall } from '../../watch/http-call.ts';
 import { askInflux } from '../../watch/subscriptions.ts';

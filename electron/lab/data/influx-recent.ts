@@ -2,7 +2,7 @@
  * Reads the points that tasks have recently been able to get, from InfluxDB, as line protocol. The number of results is
  * limited, because the user's own database may be very large.
  */
-import type { Place } from '../../../member/base/dbrp-statement.ts';
+import type { Place } from '../../../member/base/rules/dbrp-statement.ts';
 import {
   fieldKeysStatement,
   quoteName,
@@ -10,11 +10,11 @@ import {
   tagKeysStatements,
   versionWithoutSubscriptions,
   type InfluxVersion,
-} from '../../../member/base/influx-schema.ts';
-import { ownOf } from '../../../member/base/own-members.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { parseRfc3339 } from '../../../member/base/rfc3339.ts';
-import { ruleBudget } from '../../../member/base/rule-view.ts';
+} from '../../../member/base/influx/influx-schema.ts';
+import { ownOf } from '../../../member/base/values/own-members.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { parseRfc3339 } from '../../../member/base/time/rfc3339.ts';
+import { ruleBudget } from '../../../member/base/rules/rule-view.ts';
 import type { RecentWrite, StoredMeasurement } from '../../contract/requests.ts';
 import { querySubscriptions, type AskInflux, type Series } from '../../watch/subscriptions.ts';
 

@@ -1,8 +1,8 @@
 /** Classifies InfluxDB subscriptions for one lab: those that its members need, and those that are safe to drop. */
 import { readdir, readFile } from 'node:fs/promises';
 import { basePath, pingPath } from '../../../member/api/paths.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { decodeFile } from '../../../member/base/text-decoding.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { decodeFile } from '../../../member/base/files/text-decoding.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import { httpCall } from '../../watch/http-call.ts';
 import { shellWord } from '../../contract/shell-word.ts';

@@ -3,7 +3,7 @@
  * the store first, and then to the lab's own InfluxDB, or else to every member.
  */
 import type { RawWrite, StoredWrite, TimedLines } from '../../../member/api/lab-store.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import type { AskStore } from './store-process.ts';
 import { WriteQueue, type Sent } from './write-queue.ts';
 

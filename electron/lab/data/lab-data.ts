@@ -1,6 +1,6 @@
 /** Manages the members' data source: the generator, the lab's own influxd, an existing InfluxDB, or none. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { DescribedSeries } from '../../contract/lab-series.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
 import type { DataSource } from '../../contract/state.ts';

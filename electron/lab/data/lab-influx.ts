@@ -2,8 +2,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { QueryParameters, QueryReply, TimedLines } from '../../../member/api/lab-store.ts';
 import { syncSubscriptions } from '../../../member/api/routes/server.ts';
-import { quoteName } from '../../../member/base/influx-schema.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { quoteName } from '../../../member/base/influx/influx-schema.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { samplePlace } from '../../contract/lab-series.ts';
 import { httpCall } from '../../watch/http-call.ts';
 import { askInflux, createStatement, listSubscriptions, fetchSentCounts, sentKey } from '../../watch/subscriptions.ts';

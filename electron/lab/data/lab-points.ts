@@ -5,7 +5,7 @@
 import { Agent } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { TimedLines } from '../../../member/api/lab-store.ts';
-import { err } from '../../../member/base/result.ts';
+import { err } from '../../../member/base/errors/result.ts';
 import { comesBack, usualSections } from '../../contract/influx-sections.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import { httpCall } from '../../watch/http-call.ts';

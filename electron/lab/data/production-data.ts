@@ -11,9 +11,9 @@ import type {
   UnfedTask,
 } from '../../../member/api/follow.ts';
 import type { ResponseTo } from '../../../member/api/routes/route.ts';
-import { present } from '../../../member/base/assert.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { present } from '../../../member/base/errors/assert.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { listCountedTaskDefinitions } from '../../../member/api/routes/definitions.ts';
 import { clientOf, runningMembers, type LabContext } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';

@@ -1,7 +1,7 @@
 /** Reads the shipped rules. Their folder is laid out as a project, so their files are copied as they are. */
 import fs from 'node:fs';
 import { join } from 'node:path';
-import { readTextFile } from '../../../member/base/text-file.ts';
+import { readTextFile } from '../../../member/base/files/text-file.ts';
 import type { RuleId } from '../../contract/shipped-rules.ts';
 
 const read = (resources: string, path: string): string => readTextFile(fs, join(resources, 'rules', path)).text;

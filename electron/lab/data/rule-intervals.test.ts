@@ -5,10 +5,10 @@ import { judgeTask } from '../../../member/health/tasks/judge.ts';
 import { TaskHistory } from '../../../member/health/tasks/task-history.ts';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
 import { definePipeline } from '../../../member/pipeline/define.ts';
-import { firedEvents } from '../../../member/authoring/preview/fired-events.ts';
-import { preview } from '../../../member/authoring/preview/preview.ts';
+import { firedEvents } from '../../authoring/preview/fired-events.ts';
+import { preview } from '../../authoring/preview/preview.ts';
 import { FakeWorld } from '../../../member/pipeline/testing/fake-world.ts';
-import { testLimits } from '../../../member/authoring/script-tests/run-test.ts';
+import { testLimits } from '../../authoring/script-tests/run-test.ts';
 import { ruleId, type RuleId } from '../../contract/shipped-rules.ts';
 import { shippedScript } from './rule-files.ts';
 

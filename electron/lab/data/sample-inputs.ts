@@ -2,9 +2,9 @@
  * What the sample hosts report besides their CPU: one series for each of Telegraf's usual inputs, and how each rule's
  * incident changes it. Has no side effects.
  */
-import { readSeries } from '../../../member/base/series/read-series.ts';
-import { problemText } from '../../../member/base/series/series-problem.ts';
-import { lineAt, type Series } from '../../../member/base/series/series.ts';
+import { readSeries } from '../../contract/series/read-series.ts';
+import { problemText } from '../../contract/series/series-problem.ts';
+import { lineAt, type Series } from '../../contract/series/series.ts';
 import {
   cpuLines,
   hosts,

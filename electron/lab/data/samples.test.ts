@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test, vi } from 'vitest';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { stubClient } from '../../deploy/testing/stub-client.ts';
 import { defineHandlers, readSamples } from './samples.ts';
 

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import type { ApiClient } from '../../../member/api/client.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { readTextFile } from '../../../member/base/text-file.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { readTextFile } from '../../../member/base/files/text-file.ts';
 import { defineMissingHandler, defineMissingTask, type NewHandler, type NewTask } from './define-missing.ts';
 
 const samplesFile = z.strictObject({

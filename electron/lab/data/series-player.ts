@@ -1,8 +1,8 @@
 /** Plays the user's series, one second at a time. Has no side effects. */
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { readSeries } from '../../../member/base/series/read-series.ts';
-import { problemText } from '../../../member/base/series/series-problem.ts';
-import { linesAt, type Series } from '../../../member/base/series/series.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { readSeries } from '../../contract/series/read-series.ts';
+import { problemText } from '../../contract/series/series-problem.ts';
+import { linesAt, type Series } from '../../contract/series/series.ts';
 import { mostLabSeries, type DescribedSeries, type LabSeries } from '../../contract/lab-series.ts';
 import type { RecentWrite } from '../../contract/requests.ts';
 

@@ -2,12 +2,12 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { firedEvents } from '../../../member/authoring/preview/fired-events.ts';
-import { preview } from '../../../member/authoring/preview/preview.ts';
-import { checkFiles, filesBelow } from '../../../member/authoring/shell/project/check-files.ts';
-import { hasPassed, runTestsIn } from '../../../member/authoring/shell/script-tests/test-folder.ts';
+import { firedEvents } from '../../authoring/preview/fired-events.ts';
+import { preview } from '../../authoring/preview/preview.ts';
+import { checkFiles, filesBelow } from '../../authoring/io/project/check-files.ts';
+import { hasPassed, runTestsIn } from '../../authoring/io/script-tests/test-folder.ts';
 import { jsonVars } from '../../../member/tasks/json-vars.ts';
-import { testLimits } from '../../../member/authoring/script-tests/run-test.ts';
+import { testLimits } from '../../authoring/script-tests/run-test.ts';
 import { inputs, inputSeconds, pointsPerSecond, type IncidentSpan } from '../../contract/sample-data.ts';
 import {
   incidentRule,

@@ -4,7 +4,7 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import type { StoreCalls, StoreMessage } from '../../../member/api/lab-store.ts';
-import { err, type Result } from '../../../member/base/result.ts';
+import { err, type Result } from '../../../member/base/errors/result.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 
 /** Calls begin in their order, so a query sees every write that was called before it. `signal` ends a query. */

@@ -1,5 +1,5 @@
 /** Drops subscriptions in InfluxDB, and records the equivalent `influx` command for each. */
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import { apiOf } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';

@@ -3,8 +3,8 @@
  * that is down misses them. A frozen one gets up to a minute of them when it is thawed.
  */
 import type { TimedLines } from '../../../member/api/lab-store.ts';
-import { err, type Result } from '../../../member/base/result.ts';
-import { sizeLimits } from '../../../member/base/size-limits.ts';
+import { err, type Result } from '../../../member/base/errors/result.ts';
+import { sizeLimits } from '../../../member/base/files/size-limits.ts';
 import type { HttpAnswer } from '../../watch/http-call.ts';
 
 export type Sent = Result<Pick<HttpAnswer, 'status' | 'body'>, string>;

@@ -1,7 +1,7 @@
 /** Saves and reads `exercise.json`, which makes a lab an exercise. */
 import { z } from 'zod';
-import { formatVersions } from '../../../member/base/format-version.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { formatVersions } from '../../../member/base/files/format-version.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { exerciseSchema, type Exercise } from '../../contract/exercise.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { labFiles } from '../storage/lab-files.ts';

@@ -1,6 +1,6 @@
 /** Judges an exercise's incident by the messages in the inbox, so that any real repair passes. Has no side effects. */
-import { lengthText } from '../../../member/base/duration.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { lengthText } from '../../../member/base/time/duration.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import type { InboxDelivery } from '../../contract/inbox.ts';
 import { hosts } from '../../contract/sample-data.ts';
 

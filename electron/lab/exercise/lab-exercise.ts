@@ -1,5 +1,5 @@
 /** Gives a student hints, and checks the repair by raising real incidents. */
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { msOf, type ExerciseState } from '../../contract/exercise.ts';
 import { nameOf } from '../../contract/member-names.ts';
 import { hosts } from '../../contract/sample-data.ts';

@@ -1,5 +1,5 @@
 /** Causes and heals faults in a lab's processes, links, clocks, inbox and data. */
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { inboxCommand, type InboxFault } from '../../contract/inbox-faults.ts';
 import { samplePlace } from '../../contract/lab-series.ts';
 import { memberCommand, memberSentence, type MemberChange } from '../../contract/member-faults.ts';

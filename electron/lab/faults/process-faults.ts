@@ -1,4 +1,4 @@
-import type { Result } from '../../../member/base/result.ts';
+import type { Result } from '../../../member/base/errors/result.ts';
 import { showFaults, type LabContext } from '../lab-context.ts';
 import type { ProcessFault } from './fault-registry.ts';
 

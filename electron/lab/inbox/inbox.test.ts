@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { freePorts } from '../../../member/shell/testing/free-ports.ts';
+import { freePorts } from '../../../member/io/testing/free-ports.ts';
 import type { InboxDelivery } from '../../watch/alert-log.ts';
 import { inboxFaultOf, type InboxFault } from '../../contract/inbox-faults.ts';
 import { Inbox } from './inbox.ts';

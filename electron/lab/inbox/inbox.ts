@@ -7,8 +7,8 @@
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { isHandlerTest } from '../../../member/api/handler-test.ts';
-import { ok, err, type Result } from '../../../member/base/result.ts';
-import { decodeText } from '../../../member/base/text-decoding.ts';
+import { ok, err, type Result } from '../../../member/base/errors/result.ts';
+import { decodeText } from '../../../member/base/files/text-decoding.ts';
 import type { InboxDelivery as EventDelivery } from '../../watch/alert-log.ts';
 import type { InboxFault } from '../../contract/inbox-faults.ts';
 import { isOwnCall } from '../access/own-call.ts';

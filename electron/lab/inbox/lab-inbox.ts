@@ -1,5 +1,5 @@
 /** Reads a lab's inbox, and decides which alerts are redirected to it. */
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import type { InboxPage } from '../../contract/inbox.ts';
 import type { InfluxSections } from '../../contract/influx-sections.ts';

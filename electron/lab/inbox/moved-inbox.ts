@@ -2,7 +2,7 @@
  * Updates the inbox's address in the members' definitions, after the inbox has had to move to another port. They would
  * otherwise post their alerts to whichever program has the old port now.
  */
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { readDefinitions } from '../../deploy/server/definitions.ts';
 import { retryingClient } from '../../watch/api-transport.ts';
 import { copyDefinitions } from '../../deploy/write/copy.ts';

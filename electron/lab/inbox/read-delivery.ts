@@ -5,7 +5,7 @@
 import type { IncomingMessage } from 'node:http';
 import { z } from 'zod';
 import { caughtRequest } from '../../../member/api/caught-request.ts';
-import { isSecret } from '../../../member/base/secret.ts';
+import { isSecret } from '../../../member/base/secrets/secret.ts';
 import type { InboxDelivery as EventDelivery } from '../../watch/alert-log.ts';
 import { instantMs } from '../../watch/instant.ts';
 import type { InboxDelivery } from '../../contract/inbox.ts';

@@ -2,7 +2,7 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { savedText } from '../../system/saved-file.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 import { writeWhole } from '../../system/write-whole.ts';

@@ -1,6 +1,6 @@
 /** Runs one of the member's helper programs. They have the task engine, which the lab's own program lacks. */
 import { execFile, spawn } from 'node:child_process';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { childEnvironment } from '../../system/child-environment.ts';
 
 /** Lets the program use this process's terminal. Returns its exit code. */

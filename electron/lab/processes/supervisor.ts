@@ -6,8 +6,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { on } from 'node:events';
 import type { FromMember, SavedService, ToMember } from '../../../member/api/private-channel.ts';
-import { errorText } from '../../../member/base/error-text.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { ProcessState } from '../../contract/state.ts';
 import type { WatchdogLink } from './watchdog-link.ts';
 import { type KeptLine, LogFile } from './log-file.ts';

@@ -4,8 +4,8 @@
  */
 import fs from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { readTextFile } from '../../../member/base/text-file.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { readTextFile } from '../../../member/base/files/text-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { copyDefinitions } from '../../deploy/write/copy.ts';
 import { retryingClient } from '../../watch/api-transport.ts';

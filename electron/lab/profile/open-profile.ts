@@ -5,7 +5,7 @@
 import { randomInt } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { parse } from 'node:path';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { alertsIn } from '../../../member/health/routes/outline.ts';
 import type { Exercise } from '../../contract/exercise.ts';
 import { writeWhole } from '../../system/write-whole.ts';

@@ -1,11 +1,11 @@
 /** A lab profile: one YAML file that describes a lab. It leaves out the lab's ports, folders and secrets. */
 import { parse, stringify } from 'yaml';
 import { z } from 'zod';
-import { formatVersions, newerFile } from '../../../member/base/format-version.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { readSeries } from '../../../member/base/series/read-series.ts';
-import { problemInFile } from '../../../member/base/series/series-problem.ts';
-import { parseYamlWith } from '../../../member/base/text-checks.ts';
+import { formatVersions, newerFile } from '../../../member/base/files/format-version.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { readSeries } from '../../contract/series/read-series.ts';
+import { problemInFile } from '../../contract/series/series-problem.ts';
+import { parseYamlWith } from '../../../member/base/files/text-checks.ts';
 import { handlerSchema, taskSchema, templateSchema } from '../../../member/api/routes/definitions.ts';
 import { exerciseSchema, hintList } from '../../contract/exercise.ts';
 import { describedSeries, mostLabSeries } from '../../contract/lab-series.ts';

@@ -4,9 +4,9 @@
  */
 import toml from '@iarna/toml';
 import { z } from 'zod';
-import { grouped } from '../../../member/base/grouped.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { withTomlChange } from '../../../member/base/toml-text.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { withTomlChange } from '../../../member/base/config/toml-text.ts';
 import {
   explainConfig,
   isAlertService,
@@ -17,7 +17,7 @@ import {
   type Field,
 } from '../../../member/config/config.ts';
 import { namesFile } from '../../deploy/server/overrides.ts';
-import { valueWithoutSecrets, withPlaceholder } from '../../../member/base/find-secrets.ts';
+import { valueWithoutSecrets, withPlaceholder } from '../../../member/base/secrets/find-secrets.ts';
 import { placeholderFor } from '../../deploy/secrets.ts';
 import type { Profile } from './profile-file.ts';
 

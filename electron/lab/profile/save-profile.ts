@@ -1,6 +1,6 @@
 /** Exports a running lab as a profile. */
 import { isDeepStrictEqual } from 'node:util';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { explainConfig } from '../../../member/config/config.ts';
 import type { Exercise } from '../../contract/exercise.ts';
 import type { RequestOutput } from '../../contract/requests.ts';

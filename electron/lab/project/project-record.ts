@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { projectFile } from '../../../member/api/project.ts';
-import { formatVersions } from '../../../member/base/format-version.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { formatVersions } from '../../../member/base/files/format-version.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { savedJson } from '../../system/saved-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 

@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import type { ApiClient } from '../../../member/api/client.ts';
 import type { IgnoredFile, ProjectDefinition, ProjectFile } from '../../../member/api/project.ts';
-import { settingsFile } from '../../../member/base/project-files.ts';
+import { settingsFile } from '../../../member/base/files/project-files.ts';
 import { projectDefinitionKey, type MemberSync } from '../../deploy/folder/member-sync.ts';
 import type { ProjectRecord } from './project-record.ts';
 

@@ -7,9 +7,9 @@ import { createHash } from 'node:crypto';
 import toml from '@iarna/toml';
 import type { AlertRedirect } from '../../../member/api/private-channel.ts';
 import { explainConfig, loadConfig, type ExplainedValues } from '../../../member/config/config.ts';
-import { formatGoDuration } from '../../../member/base/duration.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { tomlChanges, withTomlChange } from '../../../member/base/toml-text.ts';
+import { formatGoDuration } from '../../../member/base/time/duration.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { tomlChanges, withTomlChange } from '../../../member/base/config/toml-text.ts';
 import type { MemberSetting, SettingValue } from './member-setting.ts';
 import type { Plan, PlannedMember } from './plan.ts';
 

@@ -1,6 +1,6 @@
 /** `--set member.key=value`: sets one key in a member's kapacitor.conf, or in every member's with `all` or without a member. */
 import { z } from 'zod';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { isSectionName, top as topLevelOptions } from '../../../member/config/schema.ts';
 import { shareTasksPath } from '../../contract/script-sharing.ts';
 

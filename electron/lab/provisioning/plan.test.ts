@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import toml from '@iarna/toml';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { memberConfig } from './member-config.ts';
 import { parseMemberSetting } from './member-setting.ts';
 import { addMember, makePlan, portsOf, storedPlan, storedPlanSchema, type Plan, type PlanOptions } from './plan.ts';

@@ -7,8 +7,8 @@
  * conflict.
  */
 import { z } from 'zod';
-import { formatVersions } from '../../../member/base/format-version.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { formatVersions } from '../../../member/base/files/format-version.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { memberSetting, type MemberSetting } from './member-setting.ts';
 import { influxSections } from '../../contract/influx-sections.ts';
 

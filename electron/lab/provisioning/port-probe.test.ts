@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { expect, test } from 'vitest';
-import { freePorts } from '../../../member/shell/testing/free-ports.ts';
+import { freePorts } from '../../../member/io/testing/free-ports.ts';
 import { isPortFree } from './port-probe.ts';
 
 /** A system on which binding 127.0.0.1 succeeds, as it does beside a program that has bound all addresses. */

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { createSocket } from 'node:dgram';
-import { type Result } from '../../../member/base/result.ts';
+import { type Result } from '../../../member/base/errors/result.ts';
 import { labFiles } from '../storage/lab-files.ts';
 import { addMember, makePlan, portsOf, withoutPorts, type Plan, type PlannedMember, type PlanOptions } from './plan.ts';
 import { reservedPorts, savedPorts } from './port-registry.ts';

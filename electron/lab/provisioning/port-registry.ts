@@ -11,8 +11,8 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
-import { errorText } from '../../../member/base/error-text.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { readPlan } from '../storage/lab-files.ts';
 import { labHome } from '../../system/lab-home.ts';
 import { portsOf } from './plan.ts';

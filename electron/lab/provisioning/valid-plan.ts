@@ -1,4 +1,4 @@
-import type { Result } from '../../../member/base/result.ts';
+import type { Result } from '../../../member/base/errors/result.ts';
 import { memberConfig } from './member-config.ts';
 import type { Plan, PlanOptions } from './plan.ts';
 import { planOnFreePorts } from './port-probe.ts';

@@ -17,8 +17,8 @@ import {
   type HandlerFields,
 } from '../../../member/api/routes/topics.ts';
 import type { SilenceRequest, SilenceView } from '../../../member/api/silences.ts';
-import { ok } from '../../../member/base/result.ts';
-import { readTextFile } from '../../../member/base/text-file.ts';
+import { ok } from '../../../member/base/errors/result.ts';
+import { readTextFile } from '../../../member/base/files/text-file.ts';
 import { holdText } from '../../contract/alert-account.ts';
 import { shellWord } from '../../contract/shell-word.ts';
 import { isRuleId } from '../../contract/shipped-rules.ts';

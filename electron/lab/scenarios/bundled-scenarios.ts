@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { readTextFile } from '../../../member/base/text-file.ts';
+import { readTextFile } from '../../../member/base/files/text-file.ts';
 import { readScenario, type Scenario } from './scenario-file.ts';
 
 /** The lessons as JSON. The build parses and checks them, so that no launch has to. Missing when run from source. */

@@ -1,4 +1,4 @@
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import type { LabError } from '../lab-error.ts';
 
 /** The outcome of something that a scenario does to the lab. */

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorText } from '../../../member/base/error-text.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { readTextFile } from '../../../member/base/text-file.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { readTextFile } from '../../../member/base/files/text-file.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 
 const folderOf = (dir: string): string => join(dir, 'scenarios');

@@ -1,6 +1,6 @@
 /** Words the errors of a schema for somebody who writes YAML. Each message follows the name of its key. */
 import type { z } from 'zod';
-import { ownOf } from '../../../member/base/own-members.ts';
+import { ownOf } from '../../../member/base/values/own-members.ts';
 
 const kinds = {
   string: "text; put it in quotes if it begins with a brace, as in '{first}'",

@@ -1,6 +1,6 @@
 /** Carries out a scenario's actions, and remembers what to restore when the user leaves the scenario. */
 import { healthyLink } from '../../../member/api/link-settings.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
 import type { MemberChange } from '../../contract/member-faults.ts';
 import { shareTasksPath, withSharing } from '../../contract/script-sharing.ts';

@@ -2,8 +2,8 @@
  * Checks whether the lab's state meets a scenario's condition. Each function returns null if its condition is met, or
  * else the reason why not. Has no side effects.
  */
-import { preciseText } from '../../../member/base/duration.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { preciseText } from '../../../member/base/time/duration.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { accountOf, eventAccounts, isCorrection, obstacleOf, type AlertAccount } from '../../contract/alert-account.ts';
 import type { AlertRecord, HostState, LabMember } from '../../contract/state.ts';
 import { stoppageOf, stoppageText } from '../../contract/stoppage.ts';

@@ -4,14 +4,14 @@
  */
 import { parse, parseDocument } from 'yaml';
 import { z } from 'zod';
-import { parseGoDuration } from '../../../member/base/duration.ts';
-import { formatVersions, newerFile } from '../../../member/base/format-version.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { readSeries } from '../../../member/base/series/read-series.ts';
-import { problemInFile } from '../../../member/base/series/series-problem.ts';
-import { isObject } from '../../../member/base/shape.ts';
-import { parseYamlWith } from '../../../member/base/text-checks.ts';
-import { lineAt } from '../../../member/base/text-decoding.ts';
+import { parseGoDuration } from '../../../member/base/time/duration.ts';
+import { formatVersions, newerFile } from '../../../member/base/files/format-version.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { readSeries } from '../../contract/series/read-series.ts';
+import { problemInFile } from '../../contract/series/series-problem.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
+import { parseYamlWith } from '../../../member/base/files/text-checks.ts';
+import { lineAt } from '../../../member/base/files/text-decoding.ts';
 import { inboxModes } from '../../contract/inbox-faults.ts';
 import { seriesName } from '../../contract/lab-series.ts';
 import { mostClockErrorMs } from '../../contract/member-faults.ts';

@@ -1,8 +1,8 @@
 /** The scenarios that a lab offers: the bundled lessons, and those that the user has opened from files. */
 import fs from 'node:fs';
 import { join } from 'node:path';
-import { ok, type Result } from '../../../member/base/result.ts';
-import { readTextFile } from '../../../member/base/text-file.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
+import { readTextFile } from '../../../member/base/files/text-file.ts';
 import type { ScenarioSummary } from '../../contract/state.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';

@@ -6,7 +6,7 @@
  * Each step expects the lab to be as the previous step left it. If the lab has been changed in between, or if the step
  * is repeated, the machine first restores that state.
  */
-import { preciseText } from '../../../member/base/duration.ts';
+import { preciseText } from '../../../member/base/time/duration.ts';
 import type { HostState, ScenarioResult } from '../../contract/state.ts';
 import { newestAccount, unmet } from './scenario-condition.ts';
 import type { Scenario, ScenarioAction, ScenarioItem } from './scenario-file.ts';

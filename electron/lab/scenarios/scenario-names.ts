@@ -3,7 +3,7 @@
  * first the owners of the scenario's topic, in rank order, then the other members. `{newest}` is the member that joined
  * last. This module has no side effects.
  */
-import { preciseText } from '../../../member/base/duration.ts';
+import { preciseText } from '../../../member/base/time/duration.ts';
 import type { AlertAccount } from '../../contract/alert-account.ts';
 import { publishedAt } from '../../contract/alert-times.ts';
 import { isTakeover } from '../../contract/alert-turns.ts';

@@ -4,7 +4,7 @@
  *
  * A scenario ends the user's silences, which would hold its alerts back. They are made again when it is left.
  */
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { ScenarioActions } from './scenario-actions.ts';

@@ -3,8 +3,8 @@
  * give the same result.
  */
 import { healthyLink, type LinkSettings } from '../../../member/api/link-settings.ts';
-import { present } from '../../../member/base/assert.ts';
-import { randomBelow, seededRandom, shuffle, type Random } from '../../../member/base/random.ts';
+import { present } from '../../../member/base/errors/assert.ts';
+import { randomBelow, seededRandom, shuffle, type Random } from '../../../member/base/cores/random.ts';
 import { inboxFaultOf, inboxModes } from '../../contract/inbox-faults.ts';
 import type { FaultChange } from '../../contract/fault-changes.ts';
 import { stirMs } from '../../contract/stir.ts';

@@ -3,7 +3,7 @@
  * members to settle, and judges what the inbox has got.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { InboxDelivery } from '../../watch/alert-log.ts';
 import type { Noticed } from '../../watch/cluster-watch.ts';
 import { nameOf } from '../../watch/member-state.ts';

@@ -2,7 +2,7 @@
 import { getClusterTopics } from '../../../member/api/routes/cluster.ts';
 import { deleteTask } from '../../../member/api/routes/tasks.ts';
 import { deleteHandler, deleteTopic, listEvents } from '../../../member/api/routes/topics.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { MemberEndpoint } from '../../watch/member-endpoint.ts';
 import { stirTopic } from '../../contract/stir.ts';
 import { defineMissingHandler, defineMissingTask } from '../data/define-missing.ts';

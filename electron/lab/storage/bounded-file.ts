@@ -6,8 +6,8 @@
  */
 import { closeSync, fstatSync, mkdirSync, openSync, readSync, renameSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { errorText } from '../../../member/base/error-text.ts';
-import { isHeld } from '../../../member/base/held-file.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
+import { isHeld } from '../../../member/base/files/held-file.ts';
 
 export class BoundedFile {
   private readonly file: string;

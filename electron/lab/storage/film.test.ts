@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { StampedObservation } from '../../../member/base/observation.ts';
+import type { StampedObservation } from '../../../member/base/cores/observation.ts';
 import { Film } from '../../../renderer/state/film.ts';
 import { StateStore } from '../../watch/state-store.ts';
 import type { HostState } from '../../contract/state.ts';

@@ -6,7 +6,7 @@ import { withDifference } from '../../contract/difference.ts';
 import { filmLine, filmMs, type FilmEntry } from '../../contract/film.ts';
 import type { LogLine } from '../../contract/notices.ts';
 import type { HostState } from '../../contract/state.ts';
-import { textWithoutSecrets, withPlaceholder } from '../../../member/base/find-secrets.ts';
+import { textWithoutSecrets, withPlaceholder } from '../../../member/base/secrets/find-secrets.ts';
 import type { Plan } from '../provisioning/plan.ts';
 import { labFiles } from './lab-files.ts';
 import { logLevel } from '../../watch/log-level.ts';

@@ -3,7 +3,7 @@
  * file is kept. A restarted lab or a newly opened page reads its past from the journal (past.ts). Pages also use the
  * journal to reconstruct earlier moments (film.ts).
  */
-import type { StampedObservation } from '../../../member/base/observation.ts';
+import type { StampedObservation } from '../../../member/base/cores/observation.ts';
 import { differenceOf, type Difference } from '../../contract/difference.ts';
 import { filmLine } from '../../contract/film.ts';
 import type { ActiveFault, AlertRecord, HostState, LinkFaultState, ScenarioResult } from '../../contract/state.ts';

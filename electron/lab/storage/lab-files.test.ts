@@ -2,7 +2,7 @@ import { chmodSync, chownSync, mkdtempSync, rmSync, statSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { canBeOtherUser } from '../../../member/shell/testing/other-user.ts';
+import { canBeOtherUser } from '../../../member/io/testing/other-user.ts';
 import { readControlFile } from '../../host/control/control-file.ts';
 import { labFiles, lastLab, readPlan, rememberLab, savePlan } from './lab-files.ts';
 import { makePlan } from '../provisioning/plan.ts';

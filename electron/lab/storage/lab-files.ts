@@ -5,7 +5,7 @@ import { chmod, mkdir, readFile, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { memberUrlsFile } from '../../../member/api/lab-home.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { storedPlan, storedPlanSchema, type Plan } from '../provisioning/plan.ts';
 import { newerLines, savedJson } from '../../system/saved-file.ts';

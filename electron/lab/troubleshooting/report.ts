@@ -1,6 +1,6 @@
 /** Builds the text of a lab's troubleshooting report and removes secrets from it. */
 import { readFile } from 'node:fs/promises';
-import { secretsInText } from '../../../member/base/secret-spans.ts';
+import { secretsInText } from '../../../member/base/secrets/secret-spans.ts';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
 import { cleanText } from '../../deploy/secrets.ts';

@@ -1,6 +1,6 @@
 /** The handlers of an original that can't send, and what its counters leave open. Has no side effects. */
-import { fewNames } from '../../../member/base/few-names.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { fewNames } from '../../../member/base/text/few-names.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { isSending, receiverName, type Route } from '../../../member/health/routes/route.ts';
 import { warningAboutTasks } from '../../../member/health/tasks/task-report.ts';
 import { unusableName } from '../../../member/health/tasks/unusable.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { SubscriptionCheck } from './subscription-check.ts';
 
 /** An InfluxDB with the databases a, b and c. The subscriptions are on a. */

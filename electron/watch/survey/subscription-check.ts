@@ -1,8 +1,8 @@
 /** Finds the subscriptions that an original lacks, or whose writes fail. It only asks InfluxDB, and probes no destination. */
-import type { Place } from '../../../member/base/dbrp-statement.ts';
+import type { Place } from '../../../member/base/rules/dbrp-statement.ts';
 import { DroppedWrites, subscriberStatistics } from '../../../member/health/dropped-writes.ts';
-import { fewNames } from '../../../member/base/few-names.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { fewNames } from '../../../member/base/text/few-names.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { finding, type Warning } from '../../../member/health/warnings/warning.ts';
 import {
   sentCountsIn,

@@ -1,8 +1,8 @@
 /** Fills the records of one server's tasks from its API, and has them judged as a member would. */
 import type { ApiResult } from '../../../member/api/client.ts';
-import type { Place } from '../../../member/base/dbrp-statement.ts';
-import { maskedText } from '../../../member/base/find-secrets.ts';
-import { ok } from '../../../member/base/result.ts';
+import type { Place } from '../../../member/base/rules/dbrp-statement.ts';
+import { maskedText } from '../../../member/base/secrets/find-secrets.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { topicsIn, type KnownOutline } from '../../../member/health/routes/outline.ts';
 import { isSending, type Route } from '../../../member/health/routes/route.ts';
 import { judgeTask } from '../../../member/health/tasks/judge.ts';

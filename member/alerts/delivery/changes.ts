@@ -3,7 +3,7 @@
  * starts no attempt by itself. It marks its queue, and `sending/sending.ts` looks at the marked queues before the step
  * ends.
  */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import type { Level } from '../model/publication.ts';
 import type { Delivery, HandlerQueue, AlertQueue } from './delivery.ts';
 import type { DeliveryState } from './state.ts';

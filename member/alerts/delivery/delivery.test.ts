@@ -1,6 +1,6 @@
 /** A member that is the only sender of its events, and receivers that fail (rule D18). */
 import { describe, expect, test } from 'vitest';
-import type { JsonValue } from '../../base/store.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import { warningTexts } from '../../health/warnings/warning.ts';
 import { mayStop } from '../ownership/graceful-stop.ts';
 import type { AlertsEvent, AlertsOptions, AlertsOutput, RestoredTables } from '../step/alerts-io.ts';

@@ -2,7 +2,7 @@
  * Says which of a `group` handler's groups an alert belongs to, by the tags that the handler groups by. It also names
  * the alert that the handler publishes for that group.
  */
-import { ownOf } from '../../base/own-members.ts';
+import { ownOf } from '../../base/values/own-members.ts';
 import type { GroupEffect } from '../model/event.ts';
 import type { HandlerQueue } from './delivery.ts';
 

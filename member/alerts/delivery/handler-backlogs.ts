@@ -2,9 +2,9 @@
  * Reports what each handler has not delivered, so that nothing is delayed or given up silently (rule D18). It only
  * reads the queues. The API shows the result, and `backlogWarnings` turns it into the member's warnings.
  */
-import type { Millis } from '../../base/deadline.ts';
-import { formatGoDuration } from '../../base/duration.ts';
-import { shownTopic } from '../../base/script-topic.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import { formatGoDuration } from '../../base/time/duration.ts';
+import { shownTopic } from '../../base/rules/script-topic.ts';
 import { reasonInBrackets } from '../../health/warnings/refusal-reason.ts';
 import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { feedOf } from '../model/script-topic.ts';

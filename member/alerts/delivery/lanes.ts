@@ -2,8 +2,8 @@
  * A fair queue with several lanes. `destinations.ts` lets handlers wait in it for one receiver, so that many repeats
  * can't hold up one new alert.
  */
-import { present } from '../../base/assert.ts';
-import { remembered } from '../../base/remembered.ts';
+import { present } from '../../base/errors/assert.ts';
+import { remembered } from '../../base/values/remembered.ts';
 
 /** Lanes take turns, and each is served in order. The k-th in one of n lanes is served within k × n turns (rule D18). */
 export class Lanes<Item> {

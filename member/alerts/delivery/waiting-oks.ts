@@ -4,8 +4,8 @@
  * One member, the *keeper*, has such an OK on its disk, and sends it once no rule holds the ID. If the event was shared,
  * the other members have a copy in memory, because any of them may send the ID's next event.
  */
-import { never, type Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
+import { never, type Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import { sequenceRowKey } from '../model/event-key.ts';
 import type { HandlerSpec } from '../model/event.ts';
 import type { Level, Publication } from '../model/publication.ts';

@@ -2,8 +2,8 @@
  * Gives a script topic the records of what its handlers have done under another name: before the script's handlers were
  * edited, or before they were shared. A refused level is then still reported, and is sent again (rules D13 and D18).
  */
-import { grouped } from '../../base/grouped.ts';
-import { withoutHandlersHash } from '../../base/script-topic.ts';
+import { grouped } from '../../base/values/grouped.ts';
+import { withoutHandlersHash } from '../../base/rules/script-topic.ts';
 import type { HandlerSpec } from '../model/event.ts';
 import type { SilencesState } from '../silences/state.ts';
 import { isAbandoned } from '../step/owners.ts';

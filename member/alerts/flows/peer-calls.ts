@@ -3,7 +3,7 @@
  * questions, silences and deletions. Each call is built from the present state, and not from the time when it was
  * queued. Completions ("I have handled this event") are sent only once they are on disk (rule D21).
  */
-import { never } from '../../base/deadline.ts';
+import { never } from '../../base/time/deadline.ts';
 import { originOf } from '../delivery/origin.ts';
 import type { DeliveryState } from '../delivery/state.ts';
 import { noFollowers, registerOf, type Register } from '../model/register.ts';

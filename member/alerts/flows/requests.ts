@@ -2,8 +2,8 @@
  * The core's side of the calls between members. `answer` passes another member's request to the folder that it
  * concerns. `takeAnswer` does the same with the result of one of this member's own calls, and retries a failed one.
  */
-import { unreachable } from '../../base/assert.ts';
-import type { MemberId } from '../../base/ids.ts';
+import { unreachable } from '../../base/errors/assert.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import { keepNote } from '../history/note-storage.ts';
 import { answerAsk } from '../ownership/answering-owners.ts';
 import { askAnswered, askFailed, doubtAll } from '../ownership/asking-owners.ts';

@@ -3,7 +3,7 @@
  * counts the time for which the group has had alerts. A recovery only pauses the count, or a host in a crash loop would
  * never page. Times are of the monotonic clock.
  */
-import { never, type Millis } from '../../base/deadline.ts';
+import { never, type Millis } from '../../base/time/deadline.ts';
 import type { GroupEffect } from '../model/event.ts';
 
 export class FirstWait {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ok } from '../../base/result.ts';
+import { ok } from '../../base/errors/result.ts';
 import type { GroupEffect } from '../model/event.ts';
 import { topic } from '../queries.ts';
 import { A, Bench, handler } from '../testing/bench.ts';

@@ -3,7 +3,7 @@
  * computes the same groups. So a later owner leaves a due event to those before it, and one that may lack alerts waits
  * until it has caught up.
  */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import { catchUpPatienceMs } from '../peers/catching-up.ts';
 import { isDead, isReachable, possibleHolders } from '../peers/reachability.ts';
 import type { PeersState } from '../peers/state.ts';

@@ -3,7 +3,7 @@
  * fields, and each member's ID is written once. That makes a block under half as large. This is a stored format: add to
  * the end of a tuple, and never reorder one.
  */
-import type { HistoryOutcome } from '../../base/history-words.ts';
+import type { HistoryOutcome } from '../../base/alerts/history-words.ts';
 import type { Obstacle } from '../model/handler-port.ts';
 import type { Reported } from '../model/roster.ts';
 import type { Level } from '../model/publication.ts';

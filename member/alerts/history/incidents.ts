@@ -5,8 +5,8 @@
  * It counts once, although it may be noted in several topics, by several members, and before and after a silence. It
  * counts in each period that it reaches into, with its whole duration. Times are in milliseconds since 1970.
  */
-import { grouped } from '../../base/grouped.ts';
-import { flappingIncidents } from '../../base/history-words.ts';
+import { grouped } from '../../base/values/grouped.ts';
+import { flappingIncidents } from '../../base/alerts/history-words.ts';
 import { traits } from './steps.ts';
 import type { Rule, Step, Tally } from './tally.ts';
 

@@ -4,8 +4,8 @@
  * Memory holds the tail, and a summary of each block. The oldest blocks are deleted when they expire or the log is
  * full.
  */
-import type { JsonValue, ReadRow, StoreRows } from '../../base/store.ts';
-import { utf8Length } from '../../base/utf8.ts';
+import type { JsonValue, ReadRow, StoreRows } from '../../base/cores/store.ts';
+import { utf8Length } from '../../base/bytes/utf8.ts';
 import type { Outgoing } from '../step/outgoing.ts';
 import { fromStoredBlock, toStoredBlock, type StoredBlock } from './block.ts';
 import { areNotes, isBlockSummary } from './note-reader.ts';

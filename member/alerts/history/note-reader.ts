@@ -3,7 +3,7 @@
  * also checks the history's rows when they are read from the store. `wire/note-fields.ts` has the fields of the notes
  * themselves.
  */
-import { added, flag, list, message, nullable, shape, text } from '../../base/shape.ts';
+import { added, flag, list, message, nullable, shape, text } from '../../base/values/shape.ts';
 import type { Change, Note, Position } from '../model/notes.ts';
 import { int64, level, match, number } from '../wire/field-checks.ts';
 import { change, count, note, outcome, result } from '../wire/note-fields.ts';

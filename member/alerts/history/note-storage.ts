@@ -3,7 +3,7 @@
  * from another member only goes into the log. Either also updates its alert's open change. This file restores the
  * history at the start, and deletes what is too old.
  */
-import type { ReadRow } from '../../base/store.ts';
+import type { ReadRow } from '../../base/cores/store.ts';
 import { identityOf, overtaken, type Change, type NewAct, type Note } from '../model/notes.ts';
 import type { PlacedState } from '../model/register.ts';
 import { queueNote } from '../peers/queues.ts';

@@ -3,8 +3,8 @@
  * counted here, and the list of firing alerts reads its results. The rows are written once a minute. After a crash, the
  * notes since then are read again.
  */
-import { shownTopic } from '../../base/script-topic.ts';
-import type { StoreRows } from '../../base/store.ts';
+import { shownTopic } from '../../base/rules/script-topic.ts';
+import type { StoreRows } from '../../base/cores/store.ts';
 import { alertKey, joinKey } from '../model/event-key.ts';
 import { identityOf, lastResults, mergeChanges, type Change, type HandlerResult } from '../model/notes.ts';
 import type { Publication } from '../model/publication.ts';

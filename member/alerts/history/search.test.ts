@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { randomBelow, seededRandom } from '../../base/random.ts';
+import { randomBelow, seededRandom } from '../../base/cores/random.ts';
 import { historySnapshot } from '../ownership/delivery-history.ts';
 import { Outgoing } from '../step/outgoing.ts';
 import { packMatch } from '../matchers/packed-match.ts';

@@ -3,8 +3,8 @@
  * block, and are about a seventh of its size. So a summary of a million changes doesn't have to parse their messages
  * and tags. `Tally` reads them. This is a stored format.
  */
-import { forwardingKinds } from '../../base/history-words.ts';
-import { ownOf } from '../../base/own-members.ts';
+import { forwardingKinds } from '../../base/alerts/history-words.ts';
+import { ownOf } from '../../base/values/own-members.ts';
 import type { Change, Note } from '../model/notes.ts';
 
 /** The bits that say what a step is. `opens` leaves OK, and `ends` returns to it. */

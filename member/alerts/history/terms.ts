@@ -2,7 +2,7 @@
  * Two indexes of the names in a block of notes, so that a search reads only the blocks that may have an answer. A Bloom
  * filter in memory finds whole names. A list in the store, about a tenth of the block's size, finds patterns.
  */
-import { shownTopic } from '../../base/script-topic.ts';
+import { shownTopic } from '../../base/rules/script-topic.ts';
 import { pattern } from '../matchers/matching.ts';
 import type { Note } from '../model/notes.ts';
 

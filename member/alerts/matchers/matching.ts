@@ -2,7 +2,7 @@
  * Decides which alerts a silence, or a search of the history, is about: by topic, alert ID, task and tags, with `*` for
  * any text. The app's preview uses the same code as the member.
  */
-import { shownTopic } from '../../base/script-topic.ts';
+import { shownTopic } from '../../base/rules/script-topic.ts';
 
 /** The names of one alert. */
 export type Matched = {

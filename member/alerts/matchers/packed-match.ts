@@ -3,7 +3,7 @@
  * would silence too much, and pass the shortened record on. Therefore the lists of tags travel as the value of one tag
  * that no alert has. Such a member keeps the record whole, and silences nothing with it.
  */
-import { list, record, shape, text } from '../../base/shape.ts';
+import { list, record, shape, text } from '../../base/values/shape.ts';
 import type { Match, Matched } from './matching.ts';
 
 export type PackedMatch = Matched;

@@ -2,7 +2,7 @@
  * Converts between the tags of a `Match` and the terms that people type in the command and in the app: `host=a` and
  * `host!=a`. Several terms for one tag become a list.
  */
-import { err, ok, type Result } from '../../base/result.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { Match, TagLists } from './matching.ts';
 
 type TagMatch = Pick<Match, 'tags' | 'tags-in' | 'tags-not-in'>;

@@ -3,7 +3,7 @@
  *
  * It runs once, when a member opens an older store, and yields the writes that convert it.
  */
-import type { JsonValue, StoreRows, StoreWrite } from '../../base/store.ts';
+import type { JsonValue, StoreRows, StoreWrite } from '../../base/cores/store.ts';
 import { heldRowKey } from '../model/copy.ts';
 import { joinKey } from '../model/event-key.ts';
 import { ofNoNode, type Publication } from '../model/publication.ts';

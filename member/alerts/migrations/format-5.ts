@@ -3,8 +3,8 @@
  *
  * It runs once, when a member opens an older store, and yields the writes that convert it.
  */
-import { isObject } from '../../base/shape.ts';
-import type { StoreRows, StoreWrite } from '../../base/store.ts';
+import { isObject } from '../../base/values/shape.ts';
+import type { StoreRows, StoreWrite } from '../../base/cores/store.ts';
 import { fromStoredBlock, type StoredBlock } from '../history/block.ts';
 import { namesOf } from '../history/terms.ts';
 import { heldRowKey } from '../model/copy.ts';

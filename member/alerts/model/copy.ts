@@ -2,8 +2,8 @@
  * The forms that an event takes between its task and its topic's owners: a copy on its way to an owner (`EventCopy`),
  * or an event that a silence or an inhibitor holds back (`Held`). `Provenance` says how it has reached its topic.
  */
-import type { MemberId } from '../../base/ids.ts';
-import type { HandlingCause } from '../../base/observation.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
+import type { HandlingCause } from '../../base/cores/observation.ts';
 import { joinKey } from './event-key.ts';
 import type { Level, Publication } from './publication.ts';
 

@@ -3,9 +3,9 @@
  * each publishes its own *twin* of an event. Equal keys are how the owners send only one of them (rule D15). Keys are
  * stored and sent, so their form must never change.
  */
-import { formatRfc3339 } from '../../base/rfc3339.ts';
+import { formatRfc3339 } from '../../base/time/rfc3339.ts';
 import { textHash } from './murmur3.ts';
-import type { EventFacts, EventRef } from '../../base/observation.ts';
+import type { EventFacts, EventRef } from '../../base/cores/observation.ts';
 import { isNodeKind, type Publication } from './publication.ts';
 
 /** Keys longer than this many UTF-8 bytes are shortened with a hash, because the store allows at most 1024 bytes. */

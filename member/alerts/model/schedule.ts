@@ -3,7 +3,7 @@
  * such as each Sunday night in one time zone. The functions allow for changes to and from summer time. Times are in
  * milliseconds since 1970.
  */
-import { isZone, offsetMs } from '../../base/time-zone.ts';
+import { isZone, offsetMs } from '../../base/time/time-zone.ts';
 
 export type Weekly = {
   /** The days on which the window starts. Monday is 0. */

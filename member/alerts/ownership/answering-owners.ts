@@ -3,7 +3,7 @@
  * whether it is complete, unknown or still pending here, and who should have the turn for each handler.
  * `asking-owners.ts` is the other side.
  */
-import type { MemberId } from '../../base/ids.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import { findHead } from '../topics/topics.ts';
 import type { AskAnswer, AskedState, AskRequest } from '../wire/messages.ts';
 import { toWireRegister } from '../wire/registers.ts';

@@ -3,8 +3,8 @@
  * D38). That owner then waits for them, and doesn't send newer ones first. `answering-owners.ts` calls it, and
  * `peers/catching-up.ts` is the other side.
  */
-import type { Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import type { EventCopy } from '../model/copy.ts';
 import { joinKey } from '../model/event-key.ts';
 import { unacknowledgedBy } from '../publishing/outbox.ts';

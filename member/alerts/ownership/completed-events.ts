@@ -3,8 +3,8 @@
  * when every handler has got it or given it up. The records are stored, limited in number and age, and hashed by minute
  * so that members can compare them when they sync.
  */
-import type { Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import { textHash } from '../model/murmur3.ts';
 import { tell } from '../peers/queues.ts';
 import { ageMs } from '../step/age.ts';

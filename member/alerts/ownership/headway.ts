@@ -3,8 +3,8 @@
  * need not ask about each event, which would slow it down. They ask as usual about an event that it has passed over,
  * and about all of them once its completions stop.
  */
-import type { Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import type { DeliveryState } from '../delivery/state.ts';
 import type { OwnershipState, Pending } from './state.ts';
 

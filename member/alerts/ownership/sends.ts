@@ -2,7 +2,7 @@
  * Builds and filters the `Sends` of one delivery: the record of which member has sent which event to its handler.
  * `corrections.ts` uses them to notice that an old level may have reached the receiver after a newer one (rule D31).
  */
-import type { MemberId } from '../../base/ids.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import type { Delivery } from '../delivery/delivery.ts';
 import type { Sends } from '../model/sends.ts';
 

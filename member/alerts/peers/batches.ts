@@ -3,7 +3,7 @@
  * these batches. After failed calls the batches get smaller (`Peer.halvings`), so that one entry which the peer can't
  * take doesn't block the rest.
  */
-import { never } from '../../base/deadline.ts';
+import { never } from '../../base/time/deadline.ts';
 import { heldRowKey, type Held } from '../model/copy.ts';
 import { noteBytes, type Note } from '../model/notes.ts';
 import type { Publication } from '../model/publication.ts';

@@ -3,7 +3,7 @@
  * than an entry in it, so a busy member trades a little time for far fewer calls. On a quiet one, the first entry after
  * a pause goes at once.
  */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import type { PeersState } from './state.ts';
 
 /** A member is busy from this many events per second. */

@@ -2,8 +2,8 @@
  * Keeps track of the calls to other members that are under way, and chooses their timeouts. When a call fails, its
  * entries go back into the peer's queues, and are sent again with backoff until the peer responds.
  */
-import { present } from '../../base/assert.ts';
-import type { Millis } from '../../base/deadline.ts';
+import { present } from '../../base/errors/assert.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import { heldRowKey } from '../model/copy.ts';
 import type { AlertsOutput } from '../step/alerts-io.ts';
 import type { StepState } from '../step/state.ts';

@@ -3,8 +3,8 @@
  * may keep events for the other. An owner that went on without them would make them late. So from a new contact until
  * the peer has handed over its backlog, the owner is *catching up*, and asks that peer before sending anything.
  */
-import type { Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepState } from '../step/state.ts';
 import type { Peer, PeersState } from './state.ts';

@@ -3,9 +3,9 @@
  * when this member itself was frozen or cut off. Other owners may have taken over meanwhile, so it must then ask before
  * it sends (rule D19).
  */
-import type { Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
-import type { MemberStatus } from '../../base/observation.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
+import type { MemberStatus } from '../../base/cores/observation.ts';
 import type { MembersView } from '../step/alerts-io.ts';
 import type { StepState } from '../step/state.ts';
 import { resume } from './calls.ts';

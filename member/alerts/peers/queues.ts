@@ -2,8 +2,8 @@
  * Queues what this member has to send to each other member, and says when it is due. The queues mostly hold keys and
  * sequence numbers. `flows/peer-calls.ts` looks up their present content when it makes the calls.
  */
-import { never, type Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
+import { never, type Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import { heldRowKey, type EventCopy, type Held } from '../model/copy.ts';
 import type { Note } from '../model/notes.ts';
 import type { Publication } from '../model/publication.ts';

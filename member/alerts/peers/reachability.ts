@@ -3,9 +3,9 @@
  * member's own calls to it have gone. Owners use it to skip a dead owner, and to choose whom they ask before they send
  * an event.
  */
-import type { Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
-import type { MemberStatus } from '../../base/observation.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
+import type { MemberStatus } from '../../base/cores/observation.ts';
 import { ownersIn } from '../step/owners.ts';
 import type { StepState } from '../step/state.ts';
 import { isCatchingUp } from './catching-up.ts';

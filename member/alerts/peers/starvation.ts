@@ -3,7 +3,7 @@
  * that of the others, so it distrusts its timeouts, and waits longer before it takes over (rule D19). The measure is
  * how late its timers have fired recently.
  */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import type { StepState } from '../step/state.ts';
 import type { PeersState } from './state.ts';
 

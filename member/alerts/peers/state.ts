@@ -2,8 +2,8 @@
  * What this member knows about each other member (a *peer*): what is queued for it, which calls are under way, and
  * whether it answers. It also holds what the member knows about its own health. Only this folder changes it.
  */
-import { never, type Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
+import { never, type Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import type { Held } from '../model/copy.ts';
 import type { Note } from '../model/notes.ts';
 import type { MembersView } from '../step/alerts-io.ts';

@@ -2,7 +2,7 @@
  * The list behind `.inhibit()` and `.category()`: while one alert is open, it suppresses a category of others with the
  * same tags. Alert nodes add their inhibitors, and look here before they publish.
  */
-import { ownOf } from '../../base/own-members.ts';
+import { ownOf } from '../../base/values/own-members.ts';
 import type { InhibitingAlert } from '../model/publication.ts';
 
 /**

@@ -2,7 +2,7 @@
  * Puts the stored rows of the outbox back into memory when the member starts, so that it goes on sending them to the
  * owners that lack them. `restore.ts` calls it. A row that can't be read is skipped.
  */
-import { memberId, type MemberId } from '../../base/ids.ts';
+import { memberId, type MemberId } from '../../base/cluster/ids.ts';
 import { twinKey } from '../model/event-key.ts';
 import { publicationBytes } from '../model/size.ts';
 import { fromWireCopy } from '../wire/events.ts';

@@ -2,7 +2,7 @@
  * Lets every member know each waiting OK of a shared event (rule D54). Whoever sends the ID's next page can then put the
  * OK before it, and another member takes over if the keeper is dead. Only the handler's ID travels, not its options.
  */
-import type { MemberId } from '../../base/ids.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import {
   copyWaiting,
   forgetWaiting,

@@ -2,7 +2,7 @@
  * Looks at the waiting OKs on a timer (rule D54). A holder can vanish without an event, for example with its task, and an
  * incident that nothing can end would swallow later pages.
  */
-import { never } from '../../base/deadline.ts';
+import { never } from '../../base/time/deadline.ts';
 import {
   armReview,
   forgetWaiting,

@@ -2,7 +2,7 @@
  * Keeps the summary of an `aggregate` handler from ending while some of its alerts last (rule D54). All of them share the
  * summary's ID at the receiver. `sending/aggregating.ts` calls it at the end of each interval.
  */
-import { never, type Millis } from '../../base/deadline.ts';
+import { never, type Millis } from '../../base/time/deadline.ts';
 import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';
 import { intervalMs, noteCalm } from '../delivery/intervals.ts';
 import { startMs } from '../delivery/waiting-oks.ts';

@@ -4,7 +4,7 @@
  * This file decides which held events are shared, queues them for the other members, and merges their copies. Of two
  * copies, the one in the later place wins.
  */
-import type { MemberId } from '../../base/ids.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import { heldRowKey, type Held, type Unsent } from '../model/copy.ts';
 import { levelRank } from '../model/level.ts';
 import { textHash } from '../model/murmur3.ts';

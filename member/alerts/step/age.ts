@@ -5,9 +5,9 @@
  * Each step compares the two clocks, and records a forward jump as a *leap*. `ageMs` subtracts the leaps. In effect,
  * running time is measured by the monotonic clock, and only downtime by the wall clock.
  */
-import { assert } from '../../base/assert.ts';
-import type { Now } from '../../base/core.ts';
-import type { Millis } from '../../base/deadline.ts';
+import { assert } from '../../base/errors/assert.ts';
+import type { Now } from '../../base/cores/core.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import type { Leap } from '../wire/messages.ts';
 import type { Outgoing } from './outgoing.ts';
 import type { StepState } from './state.ts';

@@ -4,8 +4,8 @@
  * It puts the outputs in order: first those that don't have to wait for the disk, then a single batch of writes, then
  * those that depend on the writes (rule D21). So a page never waits for the disk, and an acknowledgement always does.
  */
-import type { Observation } from '../../base/observation.ts';
-import type { JsonValue, StoreWrite } from '../../base/store.ts';
+import type { Observation } from '../../base/cores/observation.ts';
+import type { JsonValue, StoreWrite } from '../../base/cores/store.ts';
 import type { AlertsOutput, AlertsTable } from './alerts-io.ts';
 
 export class Outgoing {

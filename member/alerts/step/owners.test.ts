@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { memberId } from '../../base/ids.ts';
+import { memberId } from '../../base/cluster/ids.ts';
 import { ownersOf } from './owners.ts';
 
 const A = memberId('f74f3547-efaf-4e6e-8b05-fb12b19f8287');

@@ -1,6 +1,6 @@
-import { memberId, type MemberId } from '../../base/ids.ts';
-import { ok } from '../../base/result.ts';
-import type { MemberStatus } from '../../base/observation.ts';
+import { memberId, type MemberId } from '../../base/cluster/ids.ts';
+import { ok } from '../../base/errors/result.ts';
+import type { MemberStatus } from '../../base/cores/observation.ts';
 import type {
   AlertsEvent,
   AlertsOptions,

@@ -5,8 +5,8 @@
  * member that was away since before an expiry may still hold alerts that have ended. So members compare their times of
  * expiry when they sync, and what only such a member has of that time is dropped.
  */
-import { memberId, type MemberId } from '../../base/ids.ts';
-import { ownOf } from '../../base/own-members.ts';
+import { memberId, type MemberId } from '../../base/cluster/ids.ts';
+import { ownOf } from '../../base/values/own-members.ts';
 import { alertKey, joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
 import type { PeersState } from '../peers/state.ts';

@@ -3,9 +3,9 @@
  * come and go, and are rarely looked at again. So most of them are *shelved*: memory keeps only an outline, and the
  * rest is read from the store when somebody asks for it.
  */
-import { present } from '../../base/assert.ts';
-import type { Millis } from '../../base/deadline.ts';
-import type { ReadRow } from '../../base/store.ts';
+import { present } from '../../base/errors/assert.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { ReadRow } from '../../base/cores/store.ts';
 import { joinKey } from '../model/event-key.ts';
 import type { Register } from '../model/register.ts';
 import { frameBytes, rosterBytes } from '../model/size.ts';

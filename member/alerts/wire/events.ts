@@ -3,8 +3,8 @@
  * The plain form has 64-bit integers as text, and leaves out what earlier releases would reject. `messages.ts` declares
  * it.
  */
-import { setOwn } from '../../base/own-members.ts';
-import type { JsonValue } from '../../base/store.ts';
+import { setOwn } from '../../base/values/own-members.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import type { EventCopy, Held, Provenance } from '../model/copy.ts';
 import { isNodeKind, type DataSeries, type DataValue, type EventKind, type Publication } from '../model/publication.ts';
 import { fitForCluster } from '../model/size.ts';

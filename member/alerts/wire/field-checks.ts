@@ -2,7 +2,7 @@
  * The kinds of field that several messages between members have in common. Each one both checks an incoming value and
  * says how the field is encoded.
  */
-import { matching, message, record, text, written } from '../../base/shape.ts';
+import { matching, message, record, text, written } from '../../base/values/shape.ts';
 import type { Reported } from '../model/roster.ts';
 import { isLevel } from '../model/level.ts';
 import type { PackedMatch } from '../matchers/packed-match.ts';

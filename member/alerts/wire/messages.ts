@@ -3,9 +3,9 @@
  * travel as protobuf, so a field also needs a number in `message-reader.ts`, which serves both directions. A message
  * from a peer must not be used until `readPeerRequest` or `readPeerAnswer` has validated it.
  */
-import type { MemberId } from '../../base/ids.ts';
-import type { HandlingCause } from '../../base/observation.ts';
-import type { JsonValue } from '../../base/store.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
+import type { HandlingCause } from '../../base/cores/observation.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import type { Outcome } from '../model/handler-port.ts';
 import type { Note } from '../model/notes.ts';
 import type { DataSeries, Level, NodeKind, Publication } from '../model/publication.ts';

@@ -1,6 +1,6 @@
 /** Derives schemas from a table of fields. A reader checks only the fields that it uses, so other releases still satisfy it. */
 import { z } from 'zod';
-import { isObject } from '../../base/shape.ts';
+import { isObject } from '../../base/values/shape.ts';
 import { isNameless } from '../odd-entries.ts';
 
 export class FieldTable<Schema extends z.ZodObject, Item = z.output<Schema>> {

@@ -1,4 +1,4 @@
-import type { Result } from '../../base/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import { findNamelessTemplates } from '../odd-entries.ts';
 import { listTemplates } from './tasks.ts';
 import type { ReadRequest } from './route.ts';

@@ -1,6 +1,6 @@
 /** The routes about the server itself (http-api.md#server). */
 import { z } from 'zod';
-import type { Place } from '../../base/dbrp-statement.ts';
+import type { Place } from '../../base/rules/dbrp-statement.ts';
 import { loginReport } from '../login.ts';
 import { debugVarsPath, loginPath, pingPath, subscriptionsPath, writePath } from '../paths.ts';
 import { FieldTable } from './field-table.ts';

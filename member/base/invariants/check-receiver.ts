@@ -2,8 +2,8 @@
  * Judges a run where the person on call would: at the receiver (invariant 8 in resources/docs/internals/cluster.md). Every change
  * of level must have been accepted, in order, and the last one must be the true level.
  */
-import type { StampedObservation } from '../observation.ts';
-import { parseRfc3339 } from '../rfc3339.ts';
+import type { StampedObservation } from '../cores/observation.ts';
+import { parseRfc3339 } from '../time/rfc3339.ts';
 import {
   isDowntime,
   type Changes,

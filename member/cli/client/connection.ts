@@ -6,9 +6,9 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { basePath, pingPath } from '../../api/paths.ts';
 import { commandHeader, isRelay, originalHeader, relayedUrl } from '../../api/relay.ts';
-import { errorText } from '../../base/error-text.ts';
-import { hideSent } from '../../base/hide-sent.ts';
-import { systemAuthorities } from '../../shell/outgoing/authorities.ts';
+import { errorText } from '../../base/errors/error-text.ts';
+import { hideSent } from '../../base/secrets/hide-sent.ts';
+import { systemAuthorities } from '../../io/outgoing/authorities.ts';
 import { exit, failed, Failure, Unreachable } from './failure.ts';
 import { objectOf, objectsOf, type JsonObject } from './shape.ts';
 

@@ -1,4 +1,4 @@
-import type { CommandHelp } from '../../base/command-help.ts';
+import type { CommandHelp } from '../../base/commands/command-help.ts';
 import type { Connection } from './connection.ts';
 
 /** What the program passes to each command. */

@@ -8,12 +8,12 @@ import { bundleMember } from '../../daemon/testing/member-process.ts';
 const samples = join(import.meta.dirname, '../../../resources/samples');
 
 test.each([
-  ['kapacitor', ['version']],
-  ['kapacitord-main', ['version']],
-  ['script-files', ['check', join(samples, 'deadman', 'script.tick')]],
-  ['script-tests', [samples]],
-])('%s ends quietly if nobody reads its output', async (name, words) => {
-  const bundle = await bundleMember(name);
+  ['member/cli/kapacitor.ts', ['version']],
+  ['member/cli/kapacitord-main.ts', ['version']],
+  ['electron/authoring/programs/script-files.ts', ['check', join(samples, 'deadman', 'script.tick')]],
+  ['electron/authoring/programs/script-tests.ts', [samples]],
+])('%s ends quietly if nobody reads its output', async (entry, words) => {
+  const bundle = await bundleMember(entry);
   onTestFinished(() => bundle.dispose());
   const child = spawn(process.execPath, [bundle.program, ...words], { stdio: ['ignore', 'pipe', 'pipe'] });
   const ended = once(child, 'exit');

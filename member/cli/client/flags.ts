@@ -2,8 +2,8 @@
  * Go-style flags: `-name value` or `-name=value`, with one or two dashes. A boolean needs no value but accepts
  * `=false`. Parsing stops at the first argument that is not a flag, unless `interleaved` allows flags anywhere.
  */
-import type { OptionHelp } from '../../base/command-help.ts';
-import { parseGoBool } from '../../base/go-bool.ts';
+import type { OptionHelp } from '../../base/commands/command-help.ts';
+import { parseGoBool } from '../../base/go/go-bool.ts';
 import { badArguments, failed } from './failure.ts';
 
 export type FlagKind = 'text' | 'texts' | 'bool';

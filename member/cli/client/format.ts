@@ -1,7 +1,7 @@
 /** Formats cells, dates and sizes like Kapacitor 1.5.4 (commands.md#output). */
 
 import { textOf, type JsonObject } from './shape.ts';
-import { onOneLine, printable } from '../../base/terminal-text.ts';
+import { onOneLine, printable } from '../../base/commands/terminal-text.ts';
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const two = (value: number): string => String(value).padStart(2, '0');

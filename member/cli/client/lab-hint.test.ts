@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { freePorts } from '../../shell/testing/free-ports.ts';
+import { freePorts } from '../../io/testing/free-ports.ts';
 import { labHints } from './lab-hint.ts';
 
 test("names a running lab's first member that answers, and no lab that was killed", async () => {

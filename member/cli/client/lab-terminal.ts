@@ -5,8 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { errorText } from '../../base/error-text.ts';
-import { ownOf } from '../../base/own-members.ts';
+import { errorText } from '../../base/errors/error-text.ts';
+import { ownOf } from '../../base/values/own-members.ts';
 import { failed } from './failure.ts';
 import { numberOf, objectOf, objectsOf, textOf, type JsonObject } from './shape.ts';
 

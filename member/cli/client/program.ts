@@ -13,12 +13,12 @@ import {
   optionLines,
   versionOption,
   type ProgramHelp,
-} from '../../base/command-help.ts';
-import { completionCommand } from '../../base/completion.ts';
-import { errorText } from '../../base/error-text.ts';
-import { ownOf } from '../../base/own-members.ts';
-import { standardAnswer } from '../../base/standard-answer.ts';
-import { print } from '../../base/terminal-text.ts';
+} from '../../base/commands/command-help.ts';
+import { completionCommand } from '../../base/commands/completion.ts';
+import { errorText } from '../../base/errors/error-text.ts';
+import { ownOf } from '../../base/values/own-members.ts';
+import { standardAnswer } from '../../base/commands/standard-answer.ts';
+import { print } from '../../base/commands/terminal-text.ts';
 import { labHints } from './lab-hint.ts';
 import { Connection } from './connection.ts';
 import type { Command } from './context.ts';

@@ -2,7 +2,7 @@
  * Reads member responses defensively. A missing or unexpected value becomes the type's empty value, so that the CLI can
  * still print lists when the server runs a different version.
  */
-import { isObject } from '../../base/shape.ts';
+import { isObject } from '../../base/values/shape.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 

@@ -4,9 +4,9 @@ import { isWorthAcknowledging, outlookText, willSend } from '../../api/group-out
 import { acknowledgementsPath, basePath, eventPath, firingPath, clusterPath } from '../../api/paths.ts';
 import type { ClusterBody } from '../../api/routes/cluster.ts';
 import type { GroupOutlook } from '../../api/silences.ts';
-import { option } from '../../base/command-help.ts';
-import { taskOfTopic } from '../../base/script-topic.ts';
-import { onOneLine } from '../../base/terminal-text.ts';
+import { option } from '../../base/commands/command-help.ts';
+import { taskOfTopic } from '../../base/rules/script-topic.ts';
+import { onOneLine } from '../../base/commands/terminal-text.ts';
 import type { Connection } from '../client/connection.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed, Failure } from '../client/failure.ts';

@@ -1,5 +1,5 @@
 import { slashCause } from '../../api/odd-entries.ts';
-import { ownOf } from '../../base/own-members.ts';
+import { ownOf } from '../../base/values/own-members.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { selfOf, textOf, type JsonObject } from '../client/shape.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { savedForms } from '../../shell/testing/saved-forms.ts';
+import { savedForms } from '../../io/testing/saved-forms.ts';
 import { readObjectFile } from './files.ts';
 
 function read(name: string, content: string | Uint8Array) {

@@ -1,10 +1,10 @@
 /** Reads the files that commands are given. Warnings go to standard error, and don't change the exit code. */
 import fs from 'node:fs';
 import { parse as parseYaml } from 'yaml';
-import { errorText } from '../../base/error-text.ts';
-import { isObject } from '../../base/shape.ts';
-import { parseJson, parseYamlWith, type Syntax } from '../../base/text-checks.ts';
-import { readTextFile } from '../../base/text-file.ts';
+import { errorText } from '../../base/errors/error-text.ts';
+import { isObject } from '../../base/values/shape.ts';
+import { parseJson, parseYamlWith, type Syntax } from '../../base/files/text-checks.ts';
+import { readTextFile } from '../../base/files/text-file.ts';
 import { ignoredKeys } from '../../tasks/load/definition.ts';
 import { failed } from '../client/failure.ts';
 import { warn } from '../client/warn.ts';

@@ -12,9 +12,9 @@ import {
 import type { FiringAlert, RefusedRecoveries } from '../../api/firing.ts';
 import { basePath, firingPath, clusterPath } from '../../api/paths.ts';
 import type { ClusterBody } from '../../api/routes/cluster.ts';
-import { option } from '../../base/command-help.ts';
-import { lengthText } from '../../base/duration.ts';
-import { onOneLine } from '../../base/terminal-text.ts';
+import { option } from '../../base/commands/command-help.ts';
+import { lengthText } from '../../base/time/duration.ts';
+import { onOneLine } from '../../base/commands/terminal-text.ts';
 import type { Connection } from '../client/connection.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments, failed, Failure } from '../client/failure.ts';

@@ -1,7 +1,7 @@
 import type { RecordingBody } from '../../api/routes/recordings.ts';
 import type { TaskBody, TemplateBody } from '../../api/routes/tasks.ts';
 import type { TopicBody, HandlerBody } from '../../api/routes/topics.ts';
-import { ownOf } from '../../base/own-members.ts';
+import { ownOf } from '../../base/values/own-members.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { dbrpList, decimalSize, fitted, localDate, table } from '../client/format.ts';

@@ -7,7 +7,7 @@ import {
   unknownId,
 } from '../../api/odd-entries.ts';
 import { basePath, serviceTestsPath, templatePath, topicPath, topicsPath } from '../../api/paths.ts';
-import { matchesAny } from '../../base/placement.ts';
+import { matchesAny } from '../../base/cluster/placement.ts';
 import type { CommandContext } from '../client/context.ts';
 import type { JsonObject } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';

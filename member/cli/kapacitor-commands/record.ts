@@ -1,6 +1,6 @@
 import { recordingsPath } from '../../api/paths.ts';
-import { option } from '../../base/command-help.ts';
-import { ownOf } from '../../base/own-members.ts';
+import { option } from '../../base/commands/command-help.ts';
+import { ownOf } from '../../base/values/own-members.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { parseFlags, requiredFlag, type FlagSpec, type ParsedFlags } from '../client/flags.ts';

@@ -1,5 +1,5 @@
 import { replaysPath } from '../../api/paths.ts';
-import { option } from '../../base/command-help.ts';
+import { option } from '../../base/commands/command-help.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { flagsOf, parseFlags, requiredFlag, type ParsedFlags } from '../client/flags.ts';

@@ -1,8 +1,8 @@
 import { basePath, debugVarsPath } from '../../api/paths.ts';
-import { errorText } from '../../base/error-text.ts';
-import { replaceNamedFile } from '../../shell/files/replace-file.ts';
-import { bytesIn, storeDamage } from '../../shell/store/store-damage.ts';
-import { isWholeBolt } from '../../shell/store/store-file.ts';
+import { errorText } from '../../base/errors/error-text.ts';
+import { replaceNamedFile } from '../../io/files/replace-file.ts';
+import { bytesIn, storeDamage } from '../../io/store/store-damage.ts';
+import { isWholeBolt } from '../../io/store/store-file.ts';
 import { refuse } from '../client/connection.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';

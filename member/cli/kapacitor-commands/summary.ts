@@ -2,10 +2,10 @@
 import { ruleName, summaryCsv, summaryGaps } from '../../api/history-summary-text.ts';
 import type { HistorySummary, RuleSummary } from '../../api/history-summary.ts';
 import { basePath, summaryPath } from '../../api/paths.ts';
-import { option } from '../../base/command-help.ts';
-import { lengthText } from '../../base/duration.ts';
-import { flappingIncidents } from '../../base/history-words.ts';
-import { onOneLine } from '../../base/terminal-text.ts';
+import { option } from '../../base/commands/command-help.ts';
+import { lengthText } from '../../base/time/duration.ts';
+import { flappingIncidents } from '../../base/alerts/history-words.ts';
+import { onOneLine } from '../../base/commands/terminal-text.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { fitted, localDate, table } from '../client/format.ts';

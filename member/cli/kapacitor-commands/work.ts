@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { option } from '../../base/command-help.ts';
+import { option } from '../../base/commands/command-help.ts';
 import type { CommandContext } from '../client/context.ts';
 import { failed } from '../client/failure.ts';
 import { flagsOf, type ParsedFlags } from '../client/flags.ts';

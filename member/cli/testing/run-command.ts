@@ -1,4 +1,4 @@
-import { present } from '../../base/assert.ts';
+import { present } from '../../base/errors/assert.ts';
 import { Connection } from '../client/connection.ts';
 import { kapacitor } from '../kapacitor-program.ts';
 

@@ -2,15 +2,15 @@
  * Runs several cluster cores in virtual time, for tests. Calls take a millisecond each way and can be lost. Stores are
  * maps that survive a crash. Gossip is simulated by an object that tracks which members are running and reachable.
  */
-import { earliest } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
-import type { ClusterObservation, MemberStatus } from '../../base/observation.ts';
-import { seededRandom, type Random } from '../../base/random.ts';
-import { err, ok, type Result } from '../../base/result.ts';
-import type { JsonValue } from '../../base/store.ts';
+import { earliest } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
+import type { ClusterObservation, MemberStatus } from '../../base/cores/observation.ts';
+import { seededRandom, type Random } from '../../base/cores/random.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import { noVersions } from '../../gossip/versions.ts';
 import { createCluster, type Cluster } from '../cluster.ts';
-import { digest } from '../../base/digest.ts';
+import { digest } from '../../base/bytes/digest.ts';
 import type {
   ClusterCommand,
   ClusterError,

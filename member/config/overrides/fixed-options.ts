@@ -1,4 +1,4 @@
-import { textWithoutSecrets } from '../../base/find-secrets.ts';
+import { textWithoutSecrets } from '../../base/secrets/find-secrets.ts';
 import { optionTexts } from '../print.ts';
 import { optionAt, sections, type MemberConfig } from '../schema.ts';
 

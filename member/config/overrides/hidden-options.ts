@@ -2,9 +2,9 @@
  * Handles secrets embedded in an option's value, for example in a URL or a header. The API and the forms mask them. If
  * a masked value comes back, the secret stays unchanged.
  */
-import { redacted, textWithoutSecrets, valueWithoutSecrets, withMask } from '../../base/find-secrets.ts';
-import { err, ok, type Result } from '../../base/result.ts';
-import { isWireList, isWireObject, type WireValue } from '../../base/wire-value.ts';
+import { redacted, textWithoutSecrets, valueWithoutSecrets, withMask } from '../../base/secrets/find-secrets.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
+import { isWireList, isWireObject, type WireValue } from '../../base/values/wire-value.ts';
 
 /** `name` is the option's. Its schema says whether a text is secret as a whole, so only parts of one are masked here. */
 export function hideIn(name: string, value: WireValue, mask = redacted): WireValue {

@@ -15,7 +15,7 @@ import {
   tlsClient,
   zeroIsDefault,
   type Check,
-} from '../../base/config-fields.ts';
+} from '../../base/config/config-fields.ts';
 
 const buffering = { gain: 'No data is lost during short bursts.', price: 'Uses more memory.' } as const;
 const unbatched = 'Has no effect here. Points are passed on at once.';

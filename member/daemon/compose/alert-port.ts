@@ -1,7 +1,7 @@
 /** Connects the alert nodes of all pipelines to the member's alerts core. */
 import type { PrepareHandler } from '../../alerts/model/event.ts';
 import { Inhibitors } from '../../alerts/publishing/inhibitors.ts';
-import { err, ok } from '../../base/result.ts';
+import { err, ok } from '../../base/errors/result.ts';
 import type { AlertPort } from '../../pipeline/environment.ts';
 import type { Member } from './member.ts';
 

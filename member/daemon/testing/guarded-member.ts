@@ -1,7 +1,7 @@
 /** Real members that ask for logins and serve the on-call page, and the commands that an admin runs on them. */
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import type { MemberProcess } from './member-process.ts';
 import type { Members } from './use-members.ts';
 

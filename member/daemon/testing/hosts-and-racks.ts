@@ -1,6 +1,6 @@
 /** A task with handlers, a group and a silence, and a receiver that compares a cluster with a standalone member. */
 import { onTestFinished } from 'vitest';
-import { standIn } from '../../shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../../io/autoscale/testing/stand-in.ts';
 import type { MemberApi } from './member-api.ts';
 
 export const hostsTask = {

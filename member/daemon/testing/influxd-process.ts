@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { freePorts } from '../../shell/testing/free-ports.ts';
+import { freePorts } from '../../io/testing/free-ports.ts';
 
 export const hasInfluxd = spawnSync('influxd', ['version'], { encoding: 'utf8' }).status === 0;
 

@@ -1,5 +1,5 @@
 /** A test client for a member's HTTP API. If a request is rejected, the error includes the request and the response. */
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 
 export interface Answer {
   readonly status: number;

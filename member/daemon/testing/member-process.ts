@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import type { FromMember } from '../../api/private-channel.ts';
-import { freePorts } from '../../shell/testing/free-ports.ts';
+import { freePorts } from '../../io/testing/free-ports.ts';
 import { MemberApi } from './member-api.ts';
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
@@ -17,16 +17,16 @@ export interface Bundle {
 }
 
 /**
- * Bundles a program from `member/cli` into a temporary folder, as the build does. The default is kapacitord's main
+ * Bundles a program's source file into a temporary folder, as the build does. The default is kapacitord's main
  * program, without the launcher script that normally loads it. Call `dispose` to remove the folder.
  */
-export async function bundleMember(name = 'kapacitord-main', checkout = root): Promise<Bundle> {
+export async function bundleMember(entry = 'member/cli/kapacitord-main.ts', checkout = root): Promise<Bundle> {
   const folder = mkdtempSync(join(tmpdir(), 'kapacitord-'));
   const program = join(folder, 'kapacitord.js');
   await build({
     absWorkingDir: checkout,
     nodePaths: [join(root, 'node_modules')],
-    entryPoints: [`member/cli/${name}.ts`],
+    entryPoints: [entry],
     outfile: program,
     bundle: true,
     platform: 'node',

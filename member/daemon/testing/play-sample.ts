@@ -5,10 +5,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { StandIn } from '../../shell/autoscale/testing/stand-in.ts';
+import type { StandIn } from '../../io/autoscale/testing/stand-in.ts';
 import type { InfluxdProcess } from './influxd-process.ts';
 import type { MemberApi } from './member-api.ts';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 
 export interface Sample {
   readonly name: string;

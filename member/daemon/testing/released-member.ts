@@ -17,7 +17,7 @@ export async function bundleRelease(commit: string): Promise<Bundle> {
     const paths = ['package.json', 'tsconfig.base.json', 'member', ':!member/**/testdata/**'];
     execFileSync('git', ['archive', '--output', archive, commit, ...paths], { cwd: root });
     execFileSync('tar', ['-xf', 'source.tar'], { cwd: checkout });
-    return await bundleMember('kapacitord-main', checkout);
+    return await bundleMember('member/cli/kapacitord-main.ts', checkout);
   } finally {
     rmSync(checkout, { recursive: true });
   }

@@ -3,9 +3,9 @@
  */
 import { createServer } from 'node:net';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { standIn, type StandIn } from '../../shell/autoscale/testing/stand-in.ts';
-import { freePorts } from '../../shell/testing/free-ports.ts';
-import { until } from '../../shell/testing/until.ts';
+import { standIn, type StandIn } from '../../io/autoscale/testing/stand-in.ts';
+import { freePorts } from '../../io/testing/free-ports.ts';
+import { until } from '../../io/testing/until.ts';
 import type { MemberApi } from '../testing/member-api.ts';
 import { useMembers } from '../testing/use-members.ts';
 

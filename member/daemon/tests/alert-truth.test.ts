@@ -1,6 +1,6 @@
 /** What a real member's API says about failing tasks, and how it ends alerts. The rules are tested in `sim/task-*`. */
 import { expect, test } from 'vitest';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

@@ -1,7 +1,7 @@
 /** The record of changes of a real member that logs only errors, and no requests (rule D27). */
 import { expect, test } from 'vitest';
-import { writePaths } from '../../shell/network/write-target.ts';
-import { until } from '../../shell/testing/until.ts';
+import { writePaths } from '../../io/network/write-target.ts';
+import { until } from '../../io/testing/until.ts';
 import { adminLogin, guardedMember } from '../testing/guarded-member.ts';
 import { useMembers } from '../testing/use-members.ts';
 

@@ -6,9 +6,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readJsonPoints, readPackedPoints } from '../../influx/select-answer.ts';
 import { PointColumns } from '../../influx/point-columns.ts';
 import { formatRow } from '../../influx/line-protocol/write.ts';
-import { backtest, estimate, backtestSample } from '../../authoring/shell/backtest/backtest.ts';
-import { InfluxReader } from '../../authoring/shell/backtest/influx-reader.ts';
-import { until } from '../../shell/testing/until.ts';
+import { backtest, estimate, backtestSample } from '../../../electron/authoring/io/backtest/backtest.ts';
+import { InfluxReader } from '../../../electron/authoring/io/backtest/influx-reader.ts';
+import { until } from '../../io/testing/until.ts';
 import { hasInfluxd, startInfluxd } from '../testing/influxd-process.ts';
 import { useMembers } from '../testing/use-members.ts';
 

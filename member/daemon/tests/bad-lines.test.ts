@@ -1,6 +1,6 @@
 import { createSocket } from 'node:dgram';
 import { expect, onTestFinished, test } from 'vitest';
-import { freePorts } from '../../shell/testing/free-ports.ts';
+import { freePorts } from '../../io/testing/free-ports.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

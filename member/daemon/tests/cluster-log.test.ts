@@ -1,13 +1,13 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import type { MemberStatus, Observation } from '../../base/observation.ts';
-import { memberId } from '../../base/ids.ts';
-import type { LogEvent } from '../../shell/log/log-event.ts';
-import { createLog } from '../../shell/log/log.ts';
-import { logfmtLine } from '../../shell/log/log-text.ts';
-import { until } from '../../shell/testing/until.ts';
-import { ClusterLog } from '../../shell/log/cluster-log.ts';
+import type { MemberStatus, Observation } from '../../base/cores/observation.ts';
+import { memberId } from '../../base/cluster/ids.ts';
+import type { LogEvent } from '../../io/log/log-event.ts';
+import { createLog } from '../../io/log/log.ts';
+import { logfmtLine } from '../../io/log/log-text.ts';
+import { until } from '../../io/testing/until.ts';
+import { ClusterLog } from '../../io/log/cluster-log.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

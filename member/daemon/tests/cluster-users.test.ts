@@ -2,8 +2,8 @@
 import { chmodSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { until } from '../../shell/testing/until.ts';
-import { startMetaStandIn } from '../../shell/users/meta-stand-in.ts';
+import { until } from '../../io/testing/until.ts';
+import { startMetaStandIn } from '../../services/users/meta-stand-in.ts';
 import { adminLogin, allAlive, guardedMember, joinAll, runProgram } from '../testing/guarded-member.ts';
 import { bundleMember } from '../testing/member-process.ts';
 import { bundleRelease, isInHistory } from '../testing/released-member.ts';
@@ -15,7 +15,7 @@ const longMs = 400_000;
 let kapacitorctl = '';
 
 beforeAll(async () => {
-  const bundle = await bundleMember('kapacitorctl');
+  const bundle = await bundleMember('member/cli/kapacitorctl.ts');
   kapacitorctl = bundle.program;
   return () => bundle.dispose();
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { randomBelow, seededRandom } from '../../base/random.ts';
+import { randomBelow, seededRandom } from '../../base/cores/random.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

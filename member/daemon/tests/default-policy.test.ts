@@ -2,8 +2,8 @@
 import { createSocket } from 'node:dgram';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { freePorts } from '../../shell/testing/free-ports.ts';
-import { until } from '../../shell/testing/until.ts';
+import { freePorts } from '../../io/testing/free-ports.ts';
+import { until } from '../../io/testing/until.ts';
 import type { MemberApi } from '../testing/member-api.ts';
 import { useMembers } from '../testing/use-members.ts';
 

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { Connection } from '../../cli/client/connection.ts';
 import { kapacitor } from '../../cli/kapacitor-program.ts';
 import { memberCommand } from '../../cli/member-command.ts';
-import { standIn } from '../../shell/autoscale/testing/stand-in.ts';
+import { standIn } from '../../io/autoscale/testing/stand-in.ts';
 import { influxSection } from '../testing/member-process.ts';
 import { useMembers } from '../testing/use-members.ts';
 

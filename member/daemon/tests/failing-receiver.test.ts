@@ -1,7 +1,7 @@
 /** A real member whose receiver fails: what it reports meanwhile, and what arrives afterwards (rule D18). */
 import { expect, onTestFinished, test } from 'vitest';
-import { standIn } from '../../shell/autoscale/testing/stand-in.ts';
-import { mailServer } from '../../shell/testing/mail-server.ts';
+import { standIn } from '../../io/autoscale/testing/stand-in.ts';
+import { mailServer } from '../../io/testing/mail-server.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

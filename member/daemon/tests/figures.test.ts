@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { labelsByStatistic, metrics as declaredMetrics } from '../../shell/statistics/prometheus-metrics.ts';
-import { until } from '../../shell/testing/until.ts';
+import { labelsByStatistic, metrics as declaredMetrics } from '../../io/statistics/prometheus-metrics.ts';
+import { until } from '../../io/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

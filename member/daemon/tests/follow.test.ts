@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { followLimits } from '../../api/follow.ts';
-import { followRound } from '../../authoring/shell/backtest/follow.ts';
-import { InfluxReader } from '../../authoring/shell/backtest/influx-reader.ts';
+import { followRound } from '../../../electron/authoring/io/backtest/follow.ts';
+import { InfluxReader } from '../../../electron/authoring/io/backtest/influx-reader.ts';
 import { hasInfluxd, startInfluxd, type InfluxdProcess } from '../testing/influxd-process.ts';
 
 describe.skipIf(!hasInfluxd)("a round of production's data, read with a login for one database", () => {

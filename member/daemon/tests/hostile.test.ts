@@ -3,7 +3,7 @@
  * cases, run `npm run fuzz -- --hostile`.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { pointsOf, randomHostileCase, taskOf } from '../testing/hostile/hostile-case.ts';
 import { HostileMember } from '../testing/hostile/hostile-member.ts';
 import { useMembers } from '../testing/use-members.ts';

@@ -1,6 +1,6 @@
 /** Tests members on separate hosts, where a port may be blocked and a name may resolve to the wrong address. */
 import { expect, onTestFinished, test } from 'vitest';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { canMakeHosts, makeHosts, type Host } from '../testing/hosts.ts';
 import { useMembers } from '../testing/use-members.ts';
 

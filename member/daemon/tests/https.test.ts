@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { standIn } from '../../shell/autoscale/testing/stand-in.ts';
-import { selfSigned } from '../../shell/testing/self-signed.ts';
+import { standIn } from '../../io/autoscale/testing/stand-in.ts';
+import { selfSigned } from '../../io/testing/self-signed.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

@@ -1,9 +1,9 @@
 /** `influxDBOut` in a real member: no points are lost while InfluxDB is down or when the member stops cleanly. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { standIn, type StandIn } from '../../shell/autoscale/testing/stand-in.ts';
+import { standIn, type StandIn } from '../../io/autoscale/testing/stand-in.ts';
 import type { MemberApi } from '../testing/member-api.ts';
 import { influxSection, type MemberProcess } from '../testing/member-process.ts';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

@@ -2,7 +2,7 @@ import { createSocket } from 'node:dgram';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { expect, test } from 'vitest';
-import { freePorts } from '../../shell/testing/free-ports.ts';
+import { freePorts } from '../../io/testing/free-ports.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

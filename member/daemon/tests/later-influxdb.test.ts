@@ -7,8 +7,8 @@ import { createServer } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import { answerAsInfluxdb2 } from '../../shell/testing/influxdb2.ts';
-import { answerAsInfluxdb3 } from '../../shell/testing/influxdb3.ts';
+import { answerAsInfluxdb2 } from '../../io/testing/influxdb2.ts';
+import { answerAsInfluxdb3 } from '../../io/testing/influxdb3.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

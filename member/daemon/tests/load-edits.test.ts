@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

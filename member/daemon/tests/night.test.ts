@@ -1,8 +1,8 @@
 /** A bad night on three real members, with nobody watching. In the morning, the history must explain it (rule D42). */
 import { rmSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { standIn } from '../../shell/autoscale/testing/stand-in.ts';
-import { until } from '../../shell/testing/until.ts';
+import { standIn } from '../../io/autoscale/testing/stand-in.ts';
+import { until } from '../../io/testing/until.ts';
 import { runCommand } from '../../cli/testing/run-command.ts';
 import { useMembers } from '../testing/use-members.ts';
 

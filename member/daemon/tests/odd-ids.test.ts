@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { eventPath, topicPath } from '../../api/paths.ts';
 import { runWords } from '../../cli/testing/run-command.ts';
-import { standIn } from '../../shell/autoscale/testing/stand-in.ts';
-import { until } from '../../shell/testing/until.ts';
+import { standIn } from '../../io/autoscale/testing/stand-in.ts';
+import { until } from '../../io/testing/until.ts';
 import { MemberApi } from '../testing/member-api.ts';
 import { useMembers } from '../testing/use-members.ts';
 

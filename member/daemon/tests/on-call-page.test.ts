@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { alertPlace } from '../../base/page-link.ts';
-import { standIn } from '../../shell/autoscale/testing/stand-in.ts';
-import { until } from '../../shell/testing/until.ts';
+import { alertPlace } from '../../base/alerts/page-link.ts';
+import { standIn } from '../../io/autoscale/testing/stand-in.ts';
+import { until } from '../../io/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

@@ -1,6 +1,6 @@
 /** Tests that members with the default `subscription-mode` each have one subscription, whatever happens (rule D4). */
 import { expect, onTestFinished, test } from 'vitest';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { hasInfluxd, startInfluxd, type InfluxdProcess } from '../testing/influxd-process.ts';
 import { influxSection } from '../testing/member-process.ts';
 import { useMembers } from '../testing/use-members.ts';

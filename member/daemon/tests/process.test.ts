@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { thawFileName } from '../../api/private-channel.ts';
-import { standIn } from '../../shell/autoscale/testing/stand-in.ts';
-import { freePorts } from '../../shell/testing/free-ports.ts';
-import { until } from '../../shell/testing/until.ts';
+import { standIn } from '../../io/autoscale/testing/stand-in.ts';
+import { freePorts } from '../../io/testing/free-ports.ts';
+import { until } from '../../io/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

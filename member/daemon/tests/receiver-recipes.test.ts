@@ -2,11 +2,11 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { readGuide, saveFiles } from '../../../e2e/fixtures/guide-page.ts';
-import { standIn, type Asked } from '../../shell/autoscale/testing/stand-in.ts';
-import { checkFiles, filesBelow } from '../../authoring/shell/project/check-files.ts';
-import { readProject } from '../../authoring/shell/project/read-project.ts';
-import { projectFolder } from '../../shell/testing/project-folder.ts';
-import { until } from '../../shell/testing/until.ts';
+import { standIn, type Asked } from '../../io/autoscale/testing/stand-in.ts';
+import { checkFiles, filesBelow } from '../../../electron/authoring/io/project/check-files.ts';
+import { readProject } from '../../../electron/authoring/io/project/read-project.ts';
+import { projectFolder } from '../../io/testing/project-folder.ts';
+import { until } from '../../io/testing/until.ts';
 import { byHost, from, TaskBench } from '../../sim/testing/task-bench.ts';
 import { useMembers } from '../testing/use-members.ts';
 

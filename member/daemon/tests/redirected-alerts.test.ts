@@ -6,8 +6,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ToMember } from '../../api/private-channel.ts';
-import { standIn, type StandIn } from '../../shell/autoscale/testing/stand-in.ts';
-import { until } from '../../shell/testing/until.ts';
+import { standIn, type StandIn } from '../../io/autoscale/testing/stand-in.ts';
+import { until } from '../../io/testing/until.ts';
 import type { MemberFolder } from '../testing/member-process.ts';
 import { useMembers } from '../testing/use-members.ts';
 

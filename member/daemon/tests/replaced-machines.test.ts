@@ -1,6 +1,6 @@
 /** All three machines are replaced under traffic. A standalone member gets the same data, and says what is right. */
 import { expect, test, vi } from 'vitest';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { hostsTask, openReceiver, setUpAlerts } from '../testing/hosts-and-racks.ts';
 import { useMembers } from '../testing/use-members.ts';
 

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { standIn, type StandIn } from '../../shell/autoscale/testing/stand-in.ts';
-import { until } from '../../shell/testing/until.ts';
+import { standIn, type StandIn } from '../../io/autoscale/testing/stand-in.ts';
+import { until } from '../../io/testing/until.ts';
 import { hasInfluxd, startInfluxd } from '../testing/influxd-process.ts';
 import type { MemberApi } from '../testing/member-api.ts';
 import { influxSection } from '../testing/member-process.ts';

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { canMakeHosts, makeHosts, type Host } from '../testing/hosts.ts';
 import { hasInfluxd, startInfluxd } from '../testing/influxd-process.ts';
 import { useMembers } from '../testing/use-members.ts';

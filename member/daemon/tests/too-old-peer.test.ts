@@ -1,6 +1,6 @@
 /** This release keeps a real member of 0.9.0 out, and says how to upgrade it (rule D7). */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { hostsTask, openReceiver } from '../testing/hosts-and-racks.ts';
 import { bundleRelease, isInHistory } from '../testing/released-member.ts';
 import { useMembers } from '../testing/use-members.ts';

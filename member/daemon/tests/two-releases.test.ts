@@ -5,7 +5,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { hostsTask, openReceiver, setUpAlerts } from '../testing/hosts-and-racks.ts';
 import { bundleRelease, isInHistory } from '../testing/released-member.ts';
 import { useMembers } from '../testing/use-members.ts';

@@ -2,9 +2,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { bundleFunction, type FunctionProgram } from '../../shell/udf/testing/function-run.ts';
+import { bundleFunction, type FunctionProgram } from '../../io/udf/testing/function-run.ts';
 import type { MemberApi } from '../testing/member-api.ts';
-import { until } from '../../shell/testing/until.ts';
+import { until } from '../../io/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
 
 const members = useMembers();

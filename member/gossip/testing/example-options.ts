@@ -1,4 +1,4 @@
-import { seededRandom } from '../../base/random.ts';
+import { seededRandom } from '../../base/cores/random.ts';
 import type { GossipOptions } from '../options.ts';
 import { lanSettings } from '../settings.ts';
 import { nilBytes } from '../wire/bytes.ts';

@@ -3,15 +3,15 @@
  * Events due at the same time run in the order they were added, and a seed determines all random choices. Packets can
  * be lost or delayed, links can be cut, and members can be killed, paused and resumed.
  */
-import { never, type Millis } from '../../base/deadline.ts';
-import { randomBelow, randomFloat, seededRandom, type Random } from '../../base/random.ts';
-import type { GossipObservation } from '../../base/observation.ts';
+import { never, type Millis } from '../../base/time/deadline.ts';
+import { randomBelow, randomFloat, seededRandom, type Random } from '../../base/cores/random.ts';
+import type { GossipObservation } from '../../base/cores/observation.ts';
 import { createGossip, type Gossip } from '../gossip.ts';
 import type { Endpoint, GossipCommand, GossipInput, StreamId } from '../input.ts';
 import type { GossipOptions } from '../options.ts';
 import type { GossipEvent, GossipMember, GossipOutput, GossipReply } from '../output.ts';
 import { lanSettings } from '../settings.ts';
-import type { Result } from '../../base/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import { nilBytes } from '../wire/bytes.ts';
 
 /** One member's end of a stream. */

@@ -1,5 +1,5 @@
 /** Helpers for byte strings. */
-import { grown } from '../../base/grown.ts';
+import { grown } from '../../base/values/grown.ts';
 
 /**
  * The nil byte string. The protocol distinguishes it from an empty one, so the writer checks for this exact object.

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { nilBytes } from './bytes.ts';
 import { readCompound, writeCompound } from './compound.ts';
-import { crc32 } from '../../base/crc32.ts';
+import { crc32 } from '../../base/bytes/crc32.ts';
 import type { Envelope } from './envelope.ts';
 import { lzwCompress, lzwDecompress } from './lzw.ts';
 import type { PacketMessage, StreamMessage } from './message.ts';

@@ -1,6 +1,6 @@
 /** Packs several complete messages into one packet. */
-import { assert } from '../../base/assert.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { assert } from '../../base/errors/assert.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import { ByteSink } from './bytes.ts';
 import { typeByte } from './message-type.ts';
 import type { RejectReason } from './reject-reason.ts';

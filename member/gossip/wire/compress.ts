@@ -1,5 +1,5 @@
 /** The `compress` message type, which wraps another message in LZW-compressed form. Used in packets and streams. */
-import { err, type Result } from '../../base/result.ts';
+import { err, type Result } from '../../base/errors/result.ts';
 import { ByteSink } from './bytes.ts';
 import { lzwCompress, lzwDecompress, type PlainBudget } from './lzw.ts';
 import { typeByte } from './message-type.ts';

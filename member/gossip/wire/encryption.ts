@@ -2,8 +2,8 @@
  * Encrypted data consists of a version byte, a nonce, the ciphertext and an authentication tag. Outgoing messages are
  * encrypted with the first key in `Encryption.keys`. Incoming messages may use any key in that list.
  */
-import { assert, present } from '../../base/assert.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { assert, present } from '../../base/errors/assert.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { AesGcm } from './aes-gcm.ts';
 import { concatBytes, equalBytes } from './bytes.ts';
 import type { RejectReason } from './reject-reason.ts';

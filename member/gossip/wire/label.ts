@@ -2,7 +2,7 @@
  * A label prefixed to each message separates clusters that share a network. Older versions of memberlist do not support
  * labels.
  */
-import { err, ok, type Result } from '../../base/result.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import { concatBytes, equalBytes } from './bytes.ts';
 import { typeByte } from './message-type.ts';
 import type { RejectReason } from './reject-reason.ts';

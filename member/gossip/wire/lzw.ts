@@ -2,7 +2,7 @@
  * GIF-style LZW compression, least significant bit first, with 8-bit literals. The output is identical to that of Go's
  * `compress/lzw`. A stream starts with a clear code and finishes with an end code.
  */
-import { err, ok, type Result } from '../../base/result.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import { ByteSink } from './bytes.ts';
 import type { RejectReason } from './reject-reason.ts';
 

@@ -1,5 +1,5 @@
 /** Converts messages to bytes and back. A message is encoded as a type byte followed by a MessagePack map. */
-import { err, ok, type Result } from '../../base/result.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import { limits } from '../settings.ts';
 import { ByteSink, concatBytes } from './bytes.ts';
 import type { FullSync, PacketMessage, StreamMessage, SyncRecord, UserMessage } from './message.ts';

@@ -5,9 +5,9 @@
 import { encryptionOverhead, open, seal } from './encryption.ts';
 import { compoundHeaderOverhead, readCompound } from './compound.ts';
 import { concatBytes } from './bytes.ts';
-import { crc32 } from '../../base/crc32.ts';
+import { crc32 } from '../../base/bytes/crc32.ts';
 import { readCompressed, writeCompressed } from './compress.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import { labelOverhead, withLabel, withoutLabel } from './label.ts';
 import { limits } from '../settings.ts';
 import { outgoingEncryption, type Envelope } from './envelope.ts';

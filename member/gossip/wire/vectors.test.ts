@@ -4,7 +4,7 @@
  */
 import { createCipheriv, createDecipheriv, createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { present } from '../../base/assert.ts';
+import { present } from '../../base/errors/assert.ts';
 import vectorFile from '../testdata/vectors.json' with { type: 'json' };
 import type { ByteString, FieldValue, Layer, Vectors, WireVector } from '../testing/conformance.ts';
 import type { AesGcm } from './aes-gcm.ts';

@@ -1,6 +1,6 @@
 /** `aggregate`: combines all events within an interval into one event for another topic. */
-import { err, ok, type Result } from '../../base/result.ts';
-import { formatGoDuration } from '../../base/duration.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
+import { formatGoDuration } from '../../base/time/duration.ts';
 import { compileTemplate, renderTemplate, type Template } from '../../template/template.ts';
 import { GoDuration, GoInt, goStruct } from '../../template/value.ts';
 import { handlerForm } from '../form.ts';

@@ -1,6 +1,6 @@
 /** `alerta`: creates an alert in Alerta. */
-import { duration, secret, text, tlsClient } from '../../base/config-fields.ts';
-import { err, ok } from '../../base/result.ts';
+import { duration, secret, text, tlsClient } from '../../base/config/config-fields.ts';
+import { err, ok } from '../../base/errors/result.ts';
 import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';

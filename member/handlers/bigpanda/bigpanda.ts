@@ -1,7 +1,7 @@
 /** `bigpanda`: sends an alert to BigPanda, as one flat object. */
-import { unescapeHtml } from '../../base/html-text.ts';
-import { needed, secret, text, tlsClient } from '../../base/config-fields.ts';
-import { ok } from '../../base/result.ts';
+import { unescapeHtml } from '../../base/text/html-text.ts';
+import { needed, secret, text, tlsClient } from '../../base/config/config-fields.ts';
+import { ok } from '../../base/errors/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withHeader } from '../http-request.ts';
 import { asTexts, filled } from '../json-parts.ts';

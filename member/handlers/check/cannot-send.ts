@@ -1,8 +1,8 @@
 /** Finds out, without sending anything, why a handler would lose every alert. No reason quotes a value that may be secret. */
 import { emptyEvent, type AlertEvent, type HandlerSpec } from '../../alerts/model/event.ts';
 import { levels } from '../../alerts/model/publication.ts';
-import { errorParts, isErrorOf } from '../../base/error-words.ts';
-import { parseJson } from '../../base/text-checks.ts';
+import { errorParts, isErrorOf } from '../../base/errors/error-words.ts';
+import { parseJson } from '../../base/files/text-checks.ts';
 import { chosenEntry, findServiceEntry } from '../assumed-services.ts';
 import type { HandlerEnvironment } from '../environment.ts';
 import { isInScript, Preparation } from '../handlers.ts';

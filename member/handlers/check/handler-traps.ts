@@ -4,8 +4,8 @@
  */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { levels } from '../../alerts/model/publication.ts';
-import { listed } from '../../base/few-names.ts';
-import { utc } from '../../base/time-zone.ts';
+import { listed } from '../../base/text/few-names.ts';
+import { utc } from '../../base/time/time-zone.ts';
 import { assumedEnvironment } from '../assumed-services.ts';
 import { listOf, textOf } from '../json-parts.ts';
 import { parseOptionDuration } from '../options.ts';

@@ -2,9 +2,9 @@
 import type { MatchContext, Matcher } from '../../alerts/model/event.ts';
 import { levelRank } from '../../alerts/model/level.ts';
 import type { Level } from '../../alerts/model/publication.ts';
-import { isErrorOf } from '../../base/error-words.ts';
+import { isErrorOf } from '../../base/errors/error-words.ts';
 import type { AlertSource } from '../../health/routes/outline.ts';
-import { utc } from '../../base/time-zone.ts';
+import { utc } from '../../base/time/time-zone.ts';
 import type { Node } from '../../tick/syntax/node.ts';
 import { parseLambda } from '../../tick/syntax/parser.ts';
 import { compileExpression } from '../match.ts';

@@ -1,6 +1,6 @@
 /** How handlers connect topics. */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
-import type { JsonValue } from '../../base/store.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import { listOf, textOf } from '../json-parts.ts';
 
 /** The names of options are not case-sensitive. */

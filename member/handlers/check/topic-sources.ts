@@ -1,6 +1,6 @@
 /** Tells which alerts can reach a topic, for the checks of its handlers. */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
-import { grouped } from '../../base/grouped.ts';
+import { grouped } from '../../base/values/grouped.ts';
 import type { AlertSource } from '../../health/routes/outline.ts';
 import { listOf, textOf } from '../json-parts.ts';
 import { arrivalsFrom, passesOn, wiringOf } from '../routes/routes.ts';

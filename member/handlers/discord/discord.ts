@@ -1,8 +1,8 @@
 /** `discord`: posts a message to a Discord channel. The options have the same names as in Kapacitor 1.6. */
-import { bool, secret, text, tlsClient } from '../../base/config-fields.ts';
-import { repeating } from '../../base/config-section.ts';
-import { err, ok } from '../../base/result.ts';
-import { formatRfc3339 } from '../../base/rfc3339.ts';
+import { bool, secret, text, tlsClient } from '../../base/config/config-fields.ts';
+import { repeating } from '../../base/config/config-section.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import { formatRfc3339 } from '../../base/time/rfc3339.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost, tlsOf } from '../http-request.ts';

@@ -1,5 +1,5 @@
 /** `exec`: runs a program for each event, with the event as JSON on its standard input. */
-import { ok } from '../../base/result.ts';
+import { ok } from '../../base/errors/result.ts';
 import { handlerForm } from '../form.ts';
 import { eventLine, sending, type HandlerKind } from '../handler-kind.ts';
 import { textOf } from '../json-parts.ts';

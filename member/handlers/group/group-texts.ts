@@ -1,7 +1,7 @@
 /** The message and the details of a group's alert. */
 import type { GroupEffect, GroupedAlert, GroupFacts } from '../../alerts/model/event.ts';
-import { err, ok, type Result } from '../../base/result.ts';
-import { allow, sizeProblem } from '../../base/work.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
+import { allow, sizeProblem } from '../../base/cores/work.ts';
 import { compileTemplate, renderTemplate, type Template } from '../../template/template.ts';
 import { GoInt, GoSlice, goStruct, stringMap } from '../../template/value.ts';
 import { linesAsHtml } from './alert-lines.ts';

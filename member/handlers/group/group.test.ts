@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { GroupEffect, GroupFacts, HandlerSpec } from '../../alerts/model/event.ts';
-import { utc } from '../../base/time-zone.ts';
+import { utc } from '../../base/time/time-zone.ts';
 import { group } from './group.ts';
 
 const environment = { config: {}, endpoints: [], apiUrl: '', memberId: null, zone: utc, inbox: null };

@@ -1,9 +1,9 @@
 /** `group`: publishes one alert to another topic for all open alerts that have the same values in some tags. */
-import { byteOrder } from '../../base/byte-order.ts';
-import { formatGoDuration } from '../../base/duration.ts';
-import { goQuote } from '../../base/go-quote.ts';
-import { alertLink } from '../../base/page-link.ts';
-import { err, ok } from '../../base/result.ts';
+import { byteOrder } from '../../base/go/byte-order.ts';
+import { formatGoDuration } from '../../base/time/duration.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
+import { alertLink } from '../../base/alerts/page-link.ts';
+import { err, ok } from '../../base/errors/result.ts';
 import { handlerForm } from '../form.ts';
 import { internal, topicPattern, type HandlerKind } from '../handler-kind.ts';
 import { listOf, textOf } from '../json-parts.ts';

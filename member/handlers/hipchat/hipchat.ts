@@ -1,6 +1,6 @@
 /** `hipchat`: posts a message to a HipChat room. */
-import { secret, text } from '../../base/config-fields.ts';
-import { ok } from '../../base/result.ts';
+import { secret, text } from '../../base/config/config-fields.ts';
+import { ok } from '../../base/errors/result.ts';
 import { alertService } from '../alert-service.ts';
 import { alertLines, linesAsHtml } from '../group/alert-lines.ts';
 import { jsonPost, withPath } from '../http-request.ts';

@@ -1,10 +1,10 @@
 /** `kafka`: sends a message to a Kafka topic. The message's key is the event's ID. */
-import { timerMs } from '../../base/duration.ts';
-import { bool, duration, int, list, needed, text, tlsClient } from '../../base/config-fields.ts';
-import { repeating } from '../../base/config-section.ts';
-import { err, ok } from '../../base/result.ts';
+import { timerMs } from '../../base/time/duration.ts';
+import { bool, duration, int, list, needed, text, tlsClient } from '../../base/config/config-fields.ts';
+import { repeating } from '../../base/config/config-section.ts';
+import { err, ok } from '../../base/errors/result.ts';
 import { eventJson, eventTemplateData } from '../event-json.ts';
-import { goQuote } from '../../base/go-quote.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
 import { compileTemplate, renderTemplate } from '../../template/template.ts';
 import { alertService } from '../alert-service.ts';
 import { tlsOf } from '../http-request.ts';

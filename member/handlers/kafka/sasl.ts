@@ -1,7 +1,7 @@
 /** How a member logs in to Kafka. */
-import { choiceOf, hiddenUntilSet, int, secret, text, type ValuesOf } from '../../base/config-fields.ts';
-import { declined } from '../../base/declined.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { choiceOf, hiddenUntilSet, int, secret, text, type ValuesOf } from '../../base/config/config-fields.ts';
+import { declined } from '../../base/rules/declined.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { KafkaLogin } from '../ports.ts';
 
 const mechanisms: ReadonlyMap<string, KafkaLogin['mechanism']> = new Map([

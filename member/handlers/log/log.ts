@@ -1,5 +1,5 @@
 /** `log`: appends one line of JSON per event to a file. */
-import { err, ok } from '../../base/result.ts';
+import { err, ok } from '../../base/errors/result.ts';
 import { handlerForm } from '../form.ts';
 import { eventLine, sending, type HandlerKind } from '../handler-kind.ts';
 import { textOf } from '../json-parts.ts';

@@ -1,8 +1,8 @@
 /** `mqtt`: sends the event's message to an MQTT broker. */
-import { bool, secret, text, tlsClient } from '../../base/config-fields.ts';
-import { repeating } from '../../base/config-section.ts';
-import { err, ok } from '../../base/result.ts';
-import { goQuote } from '../../base/go-quote.ts';
+import { bool, secret, text, tlsClient } from '../../base/config/config-fields.ts';
+import { repeating } from '../../base/config/config-section.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
 import { alertService } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';
 import { tlsOf } from '../http-request.ts';

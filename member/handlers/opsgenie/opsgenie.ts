@@ -1,6 +1,6 @@
 /** `opsgenie`: creates an alert through version 1 of OpsGenie's API. */
-import { list, needed, secret, text } from '../../base/config-fields.ts';
-import { ok } from '../../base/result.ts';
+import { list, needed, secret, text } from '../../base/config/config-fields.ts';
+import { ok } from '../../base/errors/result.ts';
 import { alertService } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost } from '../http-request.ts';

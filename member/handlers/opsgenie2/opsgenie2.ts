@@ -2,9 +2,9 @@
  * `opsgenie2`: creates an alert through version 2 of OpsGenie's API. On recovery, it either adds a note to the alert or
  * closes it.
  */
-import { encodeBase64 } from '../../base/base64.ts';
-import { bool, hiddenUntilSet, list, needed, secret, text } from '../../base/config-fields.ts';
-import { ok } from '../../base/result.ts';
+import { encodeBase64 } from '../../base/bytes/base64.ts';
+import { bool, hiddenUntilSet, list, needed, secret, text } from '../../base/config/config-fields.ts';
+import { ok } from '../../base/errors/result.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost, withHeader, withPath } from '../http-request.ts';

@@ -1,6 +1,6 @@
 /** `pagerduty`: sends an event through version 1 of PagerDuty's API, which does not accept INFO events. */
-import { secret, text } from '../../base/config-fields.ts';
-import { err, ok } from '../../base/result.ts';
+import { secret, text } from '../../base/config/config-fields.ts';
+import { err, ok } from '../../base/errors/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
 import { linkTitle } from '../linked-event.ts';

@@ -1,8 +1,8 @@
 /** `pagerduty2`: sends an event through version 2 of PagerDuty's API. */
-import { secret, text } from '../../base/config-fields.ts';
-import { ok } from '../../base/result.ts';
-import { formatRfc3339 } from '../../base/rfc3339.ts';
-import { utf8Length } from '../../base/utf8.ts';
+import { secret, text } from '../../base/config/config-fields.ts';
+import { ok } from '../../base/errors/result.ts';
+import { formatRfc3339 } from '../../base/time/rfc3339.ts';
+import { utf8Length } from '../../base/bytes/utf8.ts';
 import { alertService } from '../alert-service.ts';
 import { alertLines } from '../group/alert-lines.ts';
 import { jsonPost, withHeader } from '../http-request.ts';

@@ -1,15 +1,15 @@
 /** `post`: sends the event to a URL, either as JSON or as formatted by an endpoint's template. */
-import { maskedText } from '../../base/find-secrets.ts';
-import { parseJson } from '../../base/text-checks.ts';
-import { timerMs } from '../../base/duration.ts';
-import { map, ofTexts, text } from '../../base/config-fields.ts';
-import { repeating } from '../../base/config-section.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { maskedText } from '../../base/secrets/find-secrets.ts';
+import { parseJson } from '../../base/files/text-checks.ts';
+import { timerMs } from '../../base/time/duration.ts';
+import { map, ofTexts, text } from '../../base/config/config-fields.ts';
+import { repeating } from '../../base/config/config-section.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import { eventTemplateData } from '../event-json.ts';
 import type { AlertEvent } from '../../alerts/model/event.ts';
 import type { AttemptFailure } from '../../alerts/model/handler-port.ts';
 import { compileTemplate, postFunctions, renderTemplate } from '../../template/template.ts';
-import type { TimeZone } from '../../base/time-zone.ts';
+import type { TimeZone } from '../../base/time/time-zone.ts';
 import type { HandlerEnvironment, HttpPostEndpoint } from '../environment.ts';
 import { failureOf } from '../failure.ts';
 import { handlerForm } from '../form.ts';

@@ -1,5 +1,5 @@
 /** `publish`: forwards the event to other topics, which have their own owners and handlers. */
-import { ok } from '../../base/result.ts';
+import { ok } from '../../base/errors/result.ts';
 import { handlerForm } from '../form.ts';
 import { internal, type HandlerKind } from '../handler-kind.ts';
 import { listOf, textOf } from '../json-parts.ts';

@@ -1,6 +1,6 @@
 /** `pushover`: sends a Pushover notification. */
-import { needed, secret, text } from '../../base/config-fields.ts';
-import { ok } from '../../base/result.ts';
+import { needed, secret, text } from '../../base/config/config-fields.ts';
+import { ok } from '../../base/errors/result.ts';
 import { alertService } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';
 import { formPost } from '../http-request.ts';

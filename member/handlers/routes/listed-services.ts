@@ -1,5 +1,5 @@
 /** What a server's `GET /config` tells about its services. */
-import { utc } from '../../base/time-zone.ts';
+import { utc } from '../../base/time/time-zone.ts';
 import { configurationObstacle } from '../check/cannot-send.ts';
 import { findUnmetNeedIn } from './needs.ts';
 import { alertServices, handlerKind } from '../registry.ts';

@@ -1,8 +1,8 @@
 /** `sensu`: sends a check result to Sensu's socket, which responds with `ok`. */
 import { textHash } from '../../alerts/model/murmur3.ts';
-import { list, needed, text } from '../../base/config-fields.ts';
-import { err, ok } from '../../base/result.ts';
-import { goQuote } from '../../base/go-quote.ts';
+import { list, needed, text } from '../../base/config/config-fields.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
 import { alertService } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';
 import { recordOf, textOf } from '../json-parts.ts';

@@ -1,6 +1,6 @@
 /** `servicenow`: creates an event in ServiceNow's Event Management. */
-import { text } from '../../base/config-fields.ts';
-import { ok } from '../../base/result.ts';
+import { text } from '../../base/config/config-fields.ts';
+import { ok } from '../../base/errors/result.ts';
 import { alertService } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost, withLogin } from '../http-request.ts';

@@ -1,8 +1,8 @@
 /** `slack`: posts a message to a Slack channel. */
 import type { FailureKind } from '../../alerts/model/handler-port.ts';
-import { hiddenUntilSet, secret, text, tlsClient } from '../../base/config-fields.ts';
-import { repeating } from '../../base/config-section.ts';
-import { err, ok } from '../../base/result.ts';
+import { hiddenUntilSet, secret, text, tlsClient } from '../../base/config/config-fields.ts';
+import { repeating } from '../../base/config/config-section.ts';
+import { err, ok } from '../../base/errors/result.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost, tlsOf, withHeader } from '../http-request.ts';

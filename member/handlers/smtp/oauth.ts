@@ -1,6 +1,13 @@
 /** How a member logs in to a mail server with OAuth 2's client credentials (RFC 6749, section 4.4). */
-import { hiddenUntilSet, secret, text, webAddress, type Check, type ValuesOf } from '../../base/config-fields.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import {
+  hiddenUntilSet,
+  secret,
+  text,
+  webAddress,
+  type Check,
+  type ValuesOf,
+} from '../../base/config/config-fields.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import { formPost } from '../http-request.ts';
 import type { HttpRequest } from '../ports.ts';
 

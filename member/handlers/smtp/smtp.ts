@@ -1,5 +1,5 @@
 /** `smtp`: sends an email with the details of an event. */
-import { timerMs } from '../../base/duration.ts';
+import { timerMs } from '../../base/time/duration.ts';
 import {
   tlsClient,
   duration,
@@ -10,8 +10,8 @@ import {
   secret,
   text,
   type Check,
-} from '../../base/config-fields.ts';
-import { err, ok } from '../../base/result.ts';
+} from '../../base/config/config-fields.ts';
+import { err, ok } from '../../base/errors/result.ts';
 import { alertService } from '../alert-service.ts';
 import { listed, listOf, textOf } from '../json-parts.ts';
 import { htmlLink } from '../linked-event.ts';

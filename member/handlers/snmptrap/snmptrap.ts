@@ -1,8 +1,8 @@
 /** `snmptrap`: sends an SNMP trap, version 2c. Receivers do not acknowledge traps, so a lost trap goes undetected. */
-import { int, needed, secret, text } from '../../base/config-fields.ts';
-import { err, ok, type Result } from '../../base/result.ts';
-import { goQuote } from '../../base/go-quote.ts';
-import { utf8Length } from '../../base/utf8.ts';
+import { int, needed, secret, text } from '../../base/config/config-fields.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
+import { utf8Length } from '../../base/bytes/utf8.ts';
 import { alertService } from '../alert-service.ts';
 import { listOf, recordOf, textOf, type JsonObject } from '../json-parts.ts';
 import { withTemplates } from '../option-templates.ts';

@@ -1,6 +1,6 @@
 /** `talk`: sends a message to the Talk chat service. Any options set on the handler are ignored, as in 1.5.4. */
-import { secret, text } from '../../base/config-fields.ts';
-import { ok } from '../../base/result.ts';
+import { secret, text } from '../../base/config/config-fields.ts';
+import { ok } from '../../base/errors/result.ts';
 import { alertService } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost } from '../http-request.ts';

@@ -1,5 +1,5 @@
 /** `tcp`: opens a connection for each event, and sends the event as a line of JSON followed by an empty line. */
-import { ok } from '../../base/result.ts';
+import { ok } from '../../base/errors/result.ts';
 import { handlerForm } from '../form.ts';
 import { eventLine, sending, type HandlerKind } from '../handler-kind.ts';
 import { withTarget } from '../json-parts.ts';

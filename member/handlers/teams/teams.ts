@@ -3,8 +3,8 @@
  * belong to a workflow ("Post to a channel when a webhook request is received"), because the connectors that 1.6 used
  * no longer exist.
  */
-import { secret } from '../../base/config-fields.ts';
-import { ok } from '../../base/result.ts';
+import { secret } from '../../base/config/config-fields.ts';
+import { ok } from '../../base/errors/result.ts';
 import { alertService } from '../alert-service.ts';
 import { kindOfStatus } from '../failure.ts';
 import { fullMessage } from '../group/alert-lines.ts';

@@ -1,6 +1,6 @@
 /** `telegram`: sends a Telegram message. */
-import { bool, needed, secret, text } from '../../base/config-fields.ts';
-import { err, ok } from '../../base/result.ts';
+import { bool, needed, secret, text } from '../../base/config/config-fields.ts';
+import { err, ok } from '../../base/errors/result.ts';
 import { alertService } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';
 import { jsonPost } from '../http-request.ts';

@@ -1,7 +1,7 @@
 /** `victorops`: creates an alert in VictorOps. */
-import { bool, secret, text } from '../../base/config-fields.ts';
-import { jsonText } from '../../base/json-text.ts';
-import { ok } from '../../base/result.ts';
+import { bool, secret, text } from '../../base/config/config-fields.ts';
+import { jsonText } from '../../base/go/json-text.ts';
+import { ok } from '../../base/errors/result.ts';
 import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { fullMessage } from '../group/alert-lines.ts';

@@ -1,8 +1,8 @@
 /** `zenoss`: creates an event through the JSON API of Zenoss. */
 import { mapValues } from '../../alerts/wire/events.ts';
-import { int, map, text, type Check, type MapValue } from '../../base/config-fields.ts';
-import { ok } from '../../base/result.ts';
-import type { JsonValue } from '../../base/store.ts';
+import { int, map, text, type Check, type MapValue } from '../../base/config/config-fields.ts';
+import { ok } from '../../base/errors/result.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import { alertService } from '../alert-service.ts';
 import { alertLines } from '../group/alert-lines.ts';
 import { jsonPost, withLogin } from '../http-request.ts';

@@ -1,6 +1,6 @@
 /** What a script reads, and where its alerts and points go. `member/pipeline/outline` gets it from the compiler. */
-import type { Millis } from '../../base/deadline.ts';
-import type { JsonValue } from '../../base/store.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 
 export type AlertLevel = 'OK' | 'INFO' | 'WARNING' | 'CRITICAL';
 

@@ -1,5 +1,5 @@
 /** Whom each alert node reaches at its highest level, and whether a change has taken that away. */
-import { grouped } from '../../base/grouped.ts';
+import { grouped } from '../../base/values/grouped.ts';
 import type { AlertLevel, KnownOutline, OutlinedAlert } from './outline.ts';
 import { isSending, roleRank, type Role, type Route, type SendingRoute } from './route.ts';
 

@@ -2,7 +2,7 @@
  * Learns how often data reaches a node, and says when it has stopped. Times count only while the task runs, so a stopped
  * member or a step of the clock adds none. `arrival-stats.nightly.test.ts` measures the false alarms.
  */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;

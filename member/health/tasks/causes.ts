@@ -1,7 +1,7 @@
 /** One row for each cause that the judge can find: its state, its words, and its warning with that warning's remedy. */
-import { ageText, lengthText } from '../../base/duration.ts';
-import { isErrorOf } from '../../base/error-words.ts';
-import { fewNames } from '../../base/few-names.ts';
+import { ageText, lengthText } from '../../base/time/duration.ts';
+import { isErrorOf } from '../../base/errors/error-words.ts';
+import { fewNames } from '../../base/text/few-names.ts';
 import { receiverName } from '../routes/route.ts';
 import { quiet, type Impact, type WarningFacts, type WarningKind } from '../warnings/warning-kind.ts';
 import { findIncompleteReceiver } from './incomplete.ts';

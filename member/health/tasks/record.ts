@@ -1,5 +1,5 @@
 /** All that the judge knows about one task on one member. Null is also what its source can't know. */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import type { NodeReach, Shortfall } from '../routes/reach.ts';
 import type { SendingRoute } from '../routes/route.ts';
 import type { DataState } from './arrival-stats.ts';

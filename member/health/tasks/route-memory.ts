@@ -1,5 +1,5 @@
 /** Remembers whom a task's alert nodes have reached for long, so that the loss of a receiver is noticed. */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import {
   isLower,
   mergedByKey,
@@ -10,7 +10,7 @@ import {
   type Shortfall,
 } from '../routes/reach.ts';
 import { roles } from '../routes/route.ts';
-import { isObject } from '../../base/shape.ts';
+import { isObject } from '../../base/values/shape.ts';
 
 /** A receiver that a task has had for this long is missed. */
 export const settledMs = 10 * 60_000;

@@ -1,5 +1,5 @@
 /** What a running task has counted since it started. A member reads it from the nodes, and the app from a server's API. */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 
 /** `var expect_data = 15m` declares how long a task's data may pause. `0s` says that it comes at no fixed times. */
 export const expectDataVar = 'expect_data';

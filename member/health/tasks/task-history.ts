@@ -1,7 +1,7 @@
 /** Follows one task's counters over time, and fills the part of its record that no single reading shows. */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import type { Reach, Shortfall } from '../routes/reach.ts';
-import { isObject } from '../../base/shape.ts';
+import { isObject } from '../../base/values/shape.ts';
 import type { CurrentFacts, HistoryFacts, Failures, TaskRecord } from './record.ts';
 import {
   dataStates,

@@ -1,6 +1,6 @@
 /** Sums up the judged tasks of one member: as warnings, and as counts. */
-import { fewNames } from '../../base/few-names.ts';
-import { grouped } from '../../base/grouped.ts';
+import { fewNames } from '../../base/text/few-names.ts';
+import { grouped } from '../../base/values/grouped.ts';
 import { isSetUp, roleRank } from '../routes/route.ts';
 import { finding, harmlessCause, warning, type Warning } from '../warnings/warning.ts';
 import { isWarningCode, warningCodes } from '../warnings/warnings.ts';

@@ -1,6 +1,6 @@
 /** Warns of the handlers in scripts that can't send. Those of topics are found without any task. */
-import { fewNames } from '../../base/few-names.ts';
-import { grouped } from '../../base/grouped.ts';
+import { fewNames } from '../../base/text/few-names.ts';
+import { grouped } from '../../base/values/grouped.ts';
 import type { Route } from '../routes/route.ts';
 import { quoting, type Warning } from '../warnings/warning.ts';
 import type { TaskRecord } from './record.ts';

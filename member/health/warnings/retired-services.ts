@@ -1,5 +1,5 @@
 /** The alert services that their vendors have retired, or will. `setup`, `check` and the members have a note for them. */
-import { shownTopic } from '../../base/script-topic.ts';
+import { shownTopic } from '../../base/rules/script-topic.ts';
 import { finding, type Warning } from './warning.ts';
 
 type Options = Readonly<Record<string, unknown>>;

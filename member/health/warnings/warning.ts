@@ -1,5 +1,5 @@
 /** A member's warning. Its code and subjects identify it, so its words may change. `warnings.ts` says what each code means. */
-import { fewNames } from '../../base/few-names.ts';
+import { fewNames } from '../../base/text/few-names.ts';
 import type { Impact, WarningFacts } from './warning-kind.ts';
 import { warningKinds, type WarningCode } from './warnings.ts';
 

@@ -6,8 +6,8 @@ import { parseDuration } from './duration.ts';
 import { scanRegex, scanToken, skipBlank } from './scan.ts';
 import type { Token } from './scan.ts';
 import type { Expression, Fill, Measurement, Operator, SelectField, SelectStatement, Source } from './tree.ts';
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 
 /** The text must be exactly one SELECT statement. */
 export function parseSelect(text: string): Result<SelectStatement, string> {

@@ -1,6 +1,6 @@
 /** Converts a statement parsed by `parse.ts` back to text that has the same meaning to InfluxDB. */
-import { quoteName } from '../../base/influx-schema.ts';
-import { formatFloatPlain } from '../../base/plain-float.ts';
+import { quoteName } from '../../base/influx/influx-schema.ts';
+import { formatFloatPlain } from '../../base/go/plain-float.ts';
 import { formatDuration } from './duration.ts';
 import { isKeyword, isLaterKeyword } from './keywords.ts';
 import { isSubquery, type Expression, type Fill, type Measurement, type SelectStatement, type Source } from './tree.ts';

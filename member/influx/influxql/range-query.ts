@@ -1,7 +1,7 @@
 /** A batch query: a SELECT for which the node sets the time range, grouping and fill on each run. */
-import { formatRfc3339 } from '../../base/rfc3339.ts';
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { formatRfc3339 } from '../../base/time/rfc3339.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import { parseSelect } from './parse.ts';
 import { printExpression, printSelect } from './print.ts';
 import { measurementsIn, type Expression, type Fill, type SelectStatement } from './tree.ts';

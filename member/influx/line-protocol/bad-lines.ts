@@ -1,5 +1,5 @@
 /** Keeps the valid lines of a write that also has invalid ones, as InfluxDB does. */
-import { decodeMixed, markLength, withoutUtf16 } from '../../base/text-decoding.ts';
+import { decodeMixed, markLength, withoutUtf16 } from '../../base/files/text-decoding.ts';
 import type { WriteBody } from '../block.ts';
 import { carriageReturn, hash, isBlank, newline } from './bytes.ts';
 import type { LineProtocolParser, ParseRequest } from './parse.ts';

@@ -1,5 +1,5 @@
-import { assert } from '../../base/assert.ts';
-import { grown } from '../../base/grown.ts';
+import { assert } from '../../base/errors/assert.ts';
+import { grown } from '../../base/values/grown.ts';
 import type { Block, Field, FieldType } from '../block.ts';
 import { ColumnBuilder } from '../column-builder.ts';
 import type { TagTable } from '../tag-table.ts';

@@ -2,7 +2,7 @@
  * The parser's place in a body, and its fast path for fields and timestamps. A method that returns false has met
  * something unusual or invalid, and the slow path must read the line again from its start.
  */
-import { textOf } from '../../base/utf8.ts';
+import { textOf } from '../../base/bytes/utf8.ts';
 import type { BlockBuilder } from './block-builder.ts';
 import {
   comma,

@@ -2,7 +2,7 @@
  * Converts a decimal whose digits don't fit in a double, such as Telegraf's 15.093066022591781, without creating a
  * string. The result is always that of `Number`.
  */
-import { textOf } from '../../base/utf8.ts';
+import { textOf } from '../../base/bytes/utf8.ts';
 import { dot } from './bytes.ts';
 
 /** All powers of ten that are exact as doubles. */

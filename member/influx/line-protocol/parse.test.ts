@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { present } from '../../base/assert.ts';
-import { savedForms } from '../../shell/testing/saved-forms.ts';
+import { present } from '../../base/errors/assert.ts';
+import { savedForms } from '../../io/testing/saved-forms.ts';
 import { hasValue, timeNs } from '../block.ts';
 import type { WriteBody } from '../block.ts';
 import { isBlank } from './bytes.ts';

@@ -7,10 +7,10 @@
  * errors) is reread from the start by `scan-line.ts`, which implements all the rules of Kapacitor 1.5.4.
  * Unlike 1.5.4, the parser also accepts CRLF, byte order marks, UTF-16 and Windows-1252.
  */
-import { byteOrder } from '../../base/byte-order.ts';
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
-import { decodeMixed, markLength, withoutUtf16 } from '../../base/text-decoding.ts';
+import { byteOrder } from '../../base/go/byte-order.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
+import { decodeMixed, markLength, withoutUtf16 } from '../../base/files/text-decoding.ts';
 import type { Block, FieldType, FieldValue, WriteBody } from '../block.ts';
 import { Allowance, BodyTooCostly, maxFields } from './allowance.ts';
 import { BlockBuilder } from './block-builder.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decodeMixed } from '../../base/text-decoding.ts';
+import { decodeMixed } from '../../base/files/text-decoding.ts';
 import { RecentTexts } from './recent-texts.ts';
 
 /**

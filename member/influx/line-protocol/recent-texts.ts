@@ -1,5 +1,5 @@
-import { decodeMixed } from '../../base/text-decoding.ts';
-import { textOf } from '../../base/utf8.ts';
+import { decodeMixed } from '../../base/files/text-decoding.ts';
+import { textOf } from '../../base/bytes/utf8.ts';
 
 /** Strings longer than this rarely repeat, so they are not cached. */
 const longestKept = 64;

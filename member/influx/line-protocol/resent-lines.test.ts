@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { seededRandom } from '../../base/random.ts';
-import { isTelegraf } from '../../base/telegraf-agent.ts';
+import { seededRandom } from '../../base/cores/random.ts';
+import { isTelegraf } from '../../base/influx/telegraf-agent.ts';
 import { firstHost, ResentLines } from './resent-lines.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);

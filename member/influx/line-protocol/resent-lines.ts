@@ -6,7 +6,7 @@
  *
  * Other writers are left alone, because a person who writes one file twice expects its alerts twice.
  */
-import { textOf } from '../../base/utf8.ts';
+import { textOf } from '../../base/bytes/utf8.ts';
 import { backslash, comma, isDigit, minus, newline, space } from './bytes.ts';
 import { areSame, viewOf } from './same-bytes.ts';
 import { lineEnd } from './scan-line.ts';

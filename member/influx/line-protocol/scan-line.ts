@@ -2,11 +2,11 @@
  * Reads one line, reproducing every escape, special case and error message of Kapacitor 1.5.4 (InfluxDB's `models`
  * package). `parse.ts` uses this for lines that its fast path can't handle.
  */
-import { byteOrder } from '../../base/byte-order.ts';
+import { byteOrder } from '../../base/go/byte-order.ts';
 import type { FieldType, FieldValue } from '../block.ts';
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
-import { decodeMixed } from '../../base/text-decoding.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
+import { decodeMixed } from '../../base/files/text-decoding.ts';
 import { maxFields } from './allowance.ts';
 import { backslash, comma, equals, isBlank, minus, newline, quote, space } from './bytes.ts';
 import { readValue, scanBoolean, scanNumber } from './scan-value.ts';

@@ -1,6 +1,6 @@
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
-import { decodeUtf8 } from '../../base/utf8.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
+import { decodeUtf8 } from '../../base/bytes/utf8.ts';
 import { nanosOf, secondsOf } from '../block.ts';
 import { isBlank, isDigit, minus, newline, space } from './bytes.ts';
 import { parseGoInt } from './scan-value.ts';

@@ -1,6 +1,6 @@
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
-import { decodeMixed } from '../../base/text-decoding.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
+import { decodeMixed } from '../../base/files/text-decoding.ts';
 import type { FieldType, FieldValue } from '../block.ts';
 import { comma, dot, isDigit, letterI, letterU, minus, quote, space } from './bytes.ts';
 

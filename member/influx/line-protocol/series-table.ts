@@ -1,4 +1,4 @@
-import { grown } from '../../base/grown.ts';
+import { grown } from '../../base/values/grown.ts';
 import { TagTable } from '../tag-table.ts';
 import { space } from './bytes.ts';
 import { areSame, viewOf } from './same-bytes.ts';

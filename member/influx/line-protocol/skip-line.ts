@@ -2,7 +2,7 @@
  * Checks a line that no task reads, without converting or storing anything. It knows only the usual forms. Each function
  * returns the index after what it has checked, or -1 if the parser must read the line to find out whether it is valid.
  */
-import { textOf } from '../../base/utf8.ts';
+import { textOf } from '../../base/bytes/utf8.ts';
 import { maxFields } from './allowance.ts';
 import {
   comma,

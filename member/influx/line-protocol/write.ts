@@ -1,7 +1,7 @@
 /** Writes points as line protocol, exactly as Kapacitor 1.5.4 sends them to InfluxDB. */
-import { byteOrder } from '../../base/byte-order.ts';
-import { formatGoDuration } from '../../base/duration.ts';
-import { formatFloatPlain } from '../../base/plain-float.ts';
+import { byteOrder } from '../../base/go/byte-order.ts';
+import { formatGoDuration } from '../../base/time/duration.ts';
+import { formatFloatPlain } from '../../base/go/plain-float.ts';
 import { hasValue, timeNs } from '../block.ts';
 import type { Block } from '../block.ts';
 

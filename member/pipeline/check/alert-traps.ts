@@ -1,7 +1,7 @@
 /** Traps in alert nodes: IDs, handlers and templates. */
-import { perMemberKinds, sharingOption } from '../../base/script-topic.ts';
-import { isErrorOf } from '../../base/error-words.ts';
-import { hasInOrder, templateAction } from '../../base/text-search.ts';
+import { perMemberKinds, sharingOption } from '../../base/rules/script-topic.ts';
+import { isErrorOf } from '../../base/errors/error-words.ts';
+import { hasInOrder, templateAction } from '../../base/text/text-search.ts';
 import { retirementNote } from '../../health/warnings/retired-services.ts';
 import type { TemplateValue } from '../../template/value.ts';
 import { compileTemplate, detailsFunctions, renderTemplate } from '../../template/template.ts';

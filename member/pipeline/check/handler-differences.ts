@@ -1,7 +1,7 @@
 /** Finds what a release of the original Kapacitor would refuse in a handler, or send differently (differences.md). */
 import { findOwnOption } from '../../api/own-options.ts';
-import { ownOf } from '../../base/own-members.ts';
-import type { JsonValue } from '../../base/store.ts';
+import { ownOf } from '../../base/values/own-members.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import { recordOf, textOf, type JsonObject } from '../../handlers/json-parts.ts';
 import type { AlertNode } from '../nodes/alert/alert.ts';
 import { refused, warning, type Checked, type Finding, type Original } from './finding.ts';

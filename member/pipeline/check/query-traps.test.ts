@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { seriesToLines } from '../../base/series/series-points.ts';
-import { firedEvents } from '../../authoring/preview/fired-events.ts';
-import { preview } from '../../authoring/preview/preview.ts';
-import { findProblems } from '../../authoring/check/check-script.ts';
+import { seriesToLines } from '../../../electron/contract/series/series-points.ts';
+import { firedEvents } from '../../../electron/authoring/preview/fired-events.ts';
+import { preview } from '../../../electron/authoring/preview/preview.ts';
+import { findProblems } from '../../../electron/authoring/check/check-script.ts';
 import { applyFix } from './finding.ts';
 
 const query = (value: string, times = '.period(1m).every(1m)', where = ''): string =>

@@ -1,5 +1,5 @@
 /** Finds the text of calls and literals in a script that parses. The syntax tree only says where each of them starts. */
-import { utf8Length } from '../../base/utf8.ts';
+import { utf8Length } from '../../base/bytes/utf8.ts';
 import type { Position } from '../../tick/syntax/node.ts';
 import { TokenStream } from '../../tick/syntax/token-stream.ts';
 import type { TokenType } from '../../tick/syntax/token.ts';

@@ -1,6 +1,6 @@
 /** Traps in an alert's ID, message and details: names that a template can never find. */
 import { levels } from '../../alerts/model/publication.ts';
-import { templateAction } from '../../base/text-search.ts';
+import { templateAction } from '../../base/text/text-search.ts';
 import type { AlertNode } from '../nodes/alert/alert.ts';
 import { warning, type Checked, type Finding, type Fix } from './finding.ts';
 import { hasKnownGroups } from './shapes.ts';

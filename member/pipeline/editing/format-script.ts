@@ -1,4 +1,4 @@
-import { err, ok, type Result } from '../../base/result.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { Program } from '../../tick/syntax/node.ts';
 import { parseScript } from '../../tick/syntax/parser.ts';
 import { formatProgram } from '../../tick/syntax/printer.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { namesIn } from './data-names.ts';
-import { findProblems } from '../../authoring/check/check-script.ts';
+import { findProblems } from '../../../electron/authoring/check/check-script.ts';
 import { formatScript } from './format-script.ts';
 import { wordAt, wordsAtEnd } from './tick-words.ts';
 

@@ -3,7 +3,7 @@
  * which makes it easy to test.
  */
 import { objectAtEnd } from '../define.ts';
-import type { Help } from '../../base/help.ts';
+import type { Help } from '../../base/rules/help.ts';
 import { offersOf, type Offer } from '../../tick/evaluate/offers.ts';
 import { functionHelp } from '../../tick/lambda/functions/help.ts';
 import { functionLibrary } from '../../tick/lambda/functions/library.ts';

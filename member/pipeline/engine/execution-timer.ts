@@ -1,4 +1,4 @@
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 
 /**
  * The number of timed executions in the moving average. It matches the default value of `[stats] timing-movavg-size`.

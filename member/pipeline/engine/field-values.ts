@@ -1,4 +1,4 @@
-import { grown } from '../../base/grown.ts';
+import { grown } from '../../base/values/grown.ts';
 import type { Cell, Column, ValueType } from '../../tick/lambda/column.ts';
 import type { KeptPoint } from './kept-points.ts';
 import { rowsBytes, type TagTables } from './retained-bytes.ts';

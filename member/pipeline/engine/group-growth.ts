@@ -1,5 +1,5 @@
 /** Notices that a task's groups keep growing, whether that takes minutes or months. */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 
 const minuteMs = 60_000;
 /** By then, each series of a steady fleet has reported. */

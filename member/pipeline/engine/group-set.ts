@@ -1,4 +1,4 @@
-import { grown } from '../../base/grown.ts';
+import { grown } from '../../base/values/grown.ts';
 
 /** A set of group numbers that is filled and emptied again and again. A `Set` would hash and grow each time. */
 export class GroupSet {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { present } from '../../base/assert.ts';
+import { present } from '../../base/errors/assert.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { rehouse, RehousingTurn } from './kept-points.ts';
 import type { KeptPoint } from './kept-points.ts';

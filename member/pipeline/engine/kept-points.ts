@@ -2,7 +2,7 @@
  * Some nodes keep points from each group until later points arrive. A kept point pins its whole block in memory, so a
  * few inactive groups could pin many blocks. To prevent that, all kept points are periodically copied into new blocks.
  */
-import { present } from '../../base/assert.ts';
+import { present } from '../../base/errors/assert.ts';
 import type { Rows } from './rows.ts';
 import { RowsCollector } from './rows-collector.ts';
 

@@ -1,4 +1,4 @@
-import { grown } from '../../base/grown.ts';
+import { grown } from '../../base/values/grown.ts';
 import type { TagTable } from '../../influx/tag-table.ts';
 import type { Cell, Column, ValueType } from '../../tick/lambda/column.ts';
 import type { KeptRows } from './result-rows.ts';

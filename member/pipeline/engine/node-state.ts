@@ -2,8 +2,8 @@
  * What a running node sees of its saved state and its warm-up (rule D32). `memory/` implements these, and gives them to
  * the nodes of a live task. A `group` is the group's number in this run, and a `time` is that of the data, in seconds.
  */
-import type { Millis } from '../../base/deadline.ts';
-import type { JsonValue } from '../../base/store.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import type { Group } from './groups.ts';
 import type { Rows } from './rows.ts';
 import type { StoredGroup } from './stored-groups.ts';

@@ -1,5 +1,5 @@
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import { lambdaOptions } from '../environment.ts';
 import type { Clock, LambdaWorld } from '../environment.ts';
 import { LambdaProgram } from '../../tick/lambda/program.ts';

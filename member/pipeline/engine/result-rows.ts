@@ -1,7 +1,7 @@
 /**
  * Converts points and batches to InfluxQL result rows. Integers are bigints, so that they can't be mistaken for floats.
  */
-import { byteOrder } from '../../base/byte-order.ts';
+import { byteOrder } from '../../base/go/byte-order.ts';
 import type { ResultRow, ResultValue } from '../../influx/result.ts';
 import type { Batch } from './batch.ts';
 import { forEachPoint } from './batch.ts';

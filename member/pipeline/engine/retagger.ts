@@ -1,4 +1,4 @@
-import { setOwn } from '../../base/own-members.ts';
+import { setOwn } from '../../base/values/own-members.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
 import type { GroupTable } from './groups.ts';
 import { tagsAt } from './rows.ts';

@@ -1,4 +1,4 @@
-import { assert } from '../../base/assert.ts';
+import { assert } from '../../base/errors/assert.ts';
 import type { Cell, ValueType } from '../../tick/lambda/column.ts';
 import type { GroupTable } from './groups.ts';
 import type { RowsBuilder } from './rows-builder.ts';

@@ -1,6 +1,6 @@
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
-import type { TimeZone } from '../../base/time-zone.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
+import type { TimeZone } from '../../base/time/time-zone.ts';
 import { postFunctions, compileTemplate, renderTemplate } from '../../template/template.ts';
 import { anyMap, GoSlice, goStruct, GoTime, stringMap } from '../../template/value.ts';
 import type { TemplateValue } from '../../template/value.ts';

@@ -1,5 +1,5 @@
-import { grown } from '../../base/grown.ts';
-import { spend } from '../../base/work.ts';
+import { grown } from '../../base/values/grown.ts';
+import { spend } from '../../base/cores/work.ts';
 import { ColumnBuilder } from '../../influx/column-builder.ts';
 import type { TagTable } from '../../influx/tag-table.ts';
 import type { Cell, Column, ValueType } from '../../tick/lambda/column.ts';

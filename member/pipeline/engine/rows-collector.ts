@@ -1,4 +1,4 @@
-import { assert } from '../../base/assert.ts';
+import { assert } from '../../base/errors/assert.ts';
 import type { KeptPoint } from './kept-points.ts';
 import { pointsOf, wholeOf } from './rows.ts';
 import type { Rows, RowSelection } from './rows.ts';

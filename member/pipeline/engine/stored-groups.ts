@@ -8,9 +8,9 @@
  */
 import { joinKey } from '../../alerts/model/event-key.ts';
 import type { WatchedGroup } from '../../alerts/publishing/opinions.ts';
-import { remembered } from '../../base/remembered.ts';
-import { flag, integer, list, shape, text } from '../../base/shape.ts';
-import type { JsonValue } from '../../base/store.ts';
+import { remembered } from '../../base/values/remembered.ts';
+import { flag, integer, list, shape, text } from '../../base/values/shape.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import type { Group, GroupSpace, GroupTable } from './groups.ts';
 
 /** One group and its state. A null state says that the group has none, although a page still lists it. */

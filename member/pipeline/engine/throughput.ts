@@ -1,4 +1,4 @@
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 
 /**
  * Measures points per second over the last full second. Points are counted as they arrive, and the rate is calculated

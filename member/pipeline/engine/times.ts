@@ -1,5 +1,5 @@
 /** Arithmetic on timestamps stored as seconds since 1970 plus nanoseconds. Durations are in nanoseconds. */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import { nanosOf, secondsOf, timeNs } from '../../influx/block.ts';
 
 export interface Time {

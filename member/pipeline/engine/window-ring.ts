@@ -3,7 +3,7 @@
  * well as by time, so after it wraps around, expired points may stay for one more window. We reproduce this because
  * scripts can observe it. Only positions are tracked here; the points themselves are in the `WindowStore`.
  */
-import { grown } from '../../base/grown.ts';
+import { grown } from '../../base/values/grown.ts';
 import { isWithin } from './window-store.ts';
 import type { WindowStore } from './window-store.ts';
 

@@ -1,4 +1,4 @@
-import type { Help, HelpTable } from '../../base/help.ts';
+import type { Help, HelpTable } from '../../base/rules/help.ts';
 import { method, variadicMethod } from '../../tick/evaluate/describe.ts';
 import type {
   ArgTuple,

@@ -4,7 +4,7 @@
  * A healthy series raises its count with every point, and saving each step would wear out the disk. Most scripts only
  * compare the count with a number, so all counts above that number mean the same.
  */
-import { isObject } from '../../base/shape.ts';
+import { isObject } from '../../base/values/shape.ts';
 import type { PipelineNode } from './node.ts';
 import { ancestorsOf } from './walk.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the expressions in a graph, for tools that analyse a script without running it. */
-import { isObject } from '../../base/shape.ts';
+import { isObject } from '../../base/values/shape.ts';
 import type { LambdaNode, Node, StatementNode } from '../../tick/syntax/node.ts';
 import type { PipelineNode } from './node.ts';
 

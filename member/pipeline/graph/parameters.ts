@@ -1,7 +1,7 @@
 /** Reads what a script has set on a node, so that the nodes of two versions of the script can be compared. */
 import { textHash } from '../../alerts/model/murmur3.ts';
-import { isObject } from '../../base/shape.ts';
-import { spend } from '../../base/work.ts';
+import { isObject } from '../../base/values/shape.ts';
+import { spend } from '../../base/cores/work.ts';
 import { statefulFunctions } from '../../tick/lambda/program.ts';
 import type { Dbrp } from '../task-types.ts';
 import type { PipelineNode } from './node.ts';

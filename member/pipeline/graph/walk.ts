@@ -1,4 +1,4 @@
-import { remembered } from '../../base/remembered.ts';
+import { remembered } from '../../base/values/remembered.ts';
 import type { Graph, PipelineNode } from './node.ts';
 
 /** Returns every node once, parents before children, in the order in which Kapacitor 1.5.4 prints and starts them. */

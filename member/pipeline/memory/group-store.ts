@@ -3,8 +3,8 @@
  * page. `NodeMemory` says which groups to write, and when. `stored-groups.ts` has the formats. A `group` is the group's
  * number in this run.
  */
-import { grown } from '../../base/grown.ts';
-import type { JsonValue } from '../../base/store.ts';
+import { grown } from '../../base/values/grown.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import type { Group, GroupTable } from '../engine/groups.ts';
 import { formatPage, groupRowKey, namesOf, pageKey } from '../engine/stored-groups.ts';
 

@@ -3,7 +3,7 @@
  * `RunMemory` creates it. The node calls `restore` at its start, and then reports each change with `touch`, `defer` or
  * `saveNow`. A `group` is the group's number in this run.
  */
-import type { JsonValue } from '../../base/store.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import { GroupSet } from '../engine/group-set.ts';
 import type { Group, GroupTable } from '../engine/groups.ts';
 import type { NodeMemoryPort } from '../engine/node-state.ts';

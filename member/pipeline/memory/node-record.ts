@@ -3,7 +3,7 @@
  * can't be used, because adding one node renumbers all that follow it. A node is known by what it computes instead: its
  * own parameters, and those of the nodes above it.
  */
-import { integer, list, shape, text } from '../../base/shape.ts';
+import { integer, list, shape, text } from '../../base/values/shape.ts';
 import type { Dbrp } from '../task-types.ts';
 import type { PipelineNode } from '../graph/node.ts';
 import { readParameters, type Parameters } from '../graph/parameters.ts';

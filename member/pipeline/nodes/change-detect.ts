@@ -1,5 +1,5 @@
-import { never, type Millis } from '../../base/deadline.ts';
-import { ok, type Result } from '../../base/result.ts';
+import { never, type Millis } from '../../base/time/deadline.ts';
+import { ok, type Result } from '../../base/errors/result.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { isValueType, type Cell, type ValueType } from '../../tick/lambda/column.ts';
 import type { Group } from '../engine/groups.ts';

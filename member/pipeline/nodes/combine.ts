@@ -1,7 +1,7 @@
-import { setOwn } from '../../base/own-members.ts';
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
-import { spend } from '../../base/work.ts';
+import { setOwn } from '../../base/values/own-members.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
+import { spend } from '../../base/cores/work.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import type { LambdaNode } from '../../tick/syntax/node.ts';
 import type { Batch } from '../engine/batch.ts';

@@ -1,4 +1,4 @@
-import { formatGoDuration } from '../../base/duration.ts';
+import { formatGoDuration } from '../../base/time/duration.ts';
 import { variadicMethod } from '../../tick/evaluate/describe.ts';
 import type { LambdaNode } from '../../tick/syntax/node.ts';
 import type { NodeModule } from '../graph/chain-node.ts';

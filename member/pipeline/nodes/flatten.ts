@@ -1,5 +1,5 @@
-import { ok } from '../../base/result.ts';
-import { spend } from '../../base/work.ts';
+import { ok } from '../../base/errors/result.ts';
+import { spend } from '../../base/cores/work.ts';
 import { variadicMethod } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { PartBatch } from '../engine/batch.ts';

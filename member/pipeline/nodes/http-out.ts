@@ -1,4 +1,4 @@
-import { ok } from '../../base/result.ts';
+import { ok } from '../../base/errors/result.ts';
 import type { QueryResult, ResultRow } from '../../influx/result.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { PartBatch } from '../engine/batch.ts';

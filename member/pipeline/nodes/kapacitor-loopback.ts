@@ -1,6 +1,6 @@
-import { goQuote } from '../../base/go-quote.ts';
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import type { Block, Field, WriteBody } from '../../influx/block.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';

@@ -1,6 +1,6 @@
-import { setOwn } from '../../base/own-members.ts';
-import { ok } from '../../base/result.ts';
-import { spend } from '../../base/work.ts';
+import { setOwn } from '../../base/values/own-members.ts';
+import { ok } from '../../base/errors/result.ts';
+import { spend } from '../../base/cores/work.ts';
 import { timeNs } from '../../influx/block.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import type { LogEntry, LogLevel, LogValue } from '../environment.ts';

@@ -1,4 +1,4 @@
-import { ok } from '../../base/result.ts';
+import { ok } from '../../base/errors/result.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { PassingMachine } from '../engine/machine.ts';
 import type { MachineContext } from '../engine/machine.ts';

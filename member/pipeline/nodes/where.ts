@@ -1,5 +1,5 @@
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import type { LambdaNode } from '../../tick/syntax/node.ts';
 import { PartBatch } from '../engine/batch.ts';

@@ -1,5 +1,5 @@
 /** Works out how an alert node makes its IDs, so that a plan can tell which open alerts a script can no longer end. */
-import { templateAction } from '../../base/text-search.ts';
+import { templateAction } from '../../base/text/text-search.ts';
 import type { IdPart } from '../../health/routes/outline.ts';
 import { hasKnownGroups } from '../check/shapes.ts';
 import type { PipelineNode } from '../graph/node.ts';

@@ -1,6 +1,6 @@
 /** Describes a compiled script as plain data. Whoever needs to know something about a script asks this outline. */
 import { digests, hiddenText } from '../../api/hidden.ts';
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import type {
   KnownOutline,
   Outline,

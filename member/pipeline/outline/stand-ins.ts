@@ -1,5 +1,5 @@
 /** Compiles a script without the programs of its user-defined functions, so that the rest of it is still checked. */
-import type { Result } from '../../base/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import type { Node } from '../../tick/syntax/node.ts';
 import { parseScript } from '../../tick/syntax/parser.ts';
 import { definePipeline } from '../define.ts';

@@ -8,7 +8,7 @@ import type {
   WritesAnswer,
   WritesQuestion,
 } from '../../alerts/publishing/opinions.ts';
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import type { Dbrp } from '../task-types.ts';
 
 export interface AttachedRun {

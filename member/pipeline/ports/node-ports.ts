@@ -1,7 +1,7 @@
 /**
  * External services that certain nodes need: writing points back to the member, loading values from files, and scaling.
  */
-import type { Result } from '../../base/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
 
 export interface LoopbackPort {

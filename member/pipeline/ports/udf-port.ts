@@ -1,6 +1,6 @@
 /** Gives nodes access to the configured UDFs. Each node has its own connection: a process or a socket. */
-import type { Millis } from '../../base/deadline.ts';
-import type { Result } from '../../base/result.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { Result } from '../../base/errors/result.ts';
 
 export interface UdfPort {
   /**

@@ -11,14 +11,14 @@
  *     dot                prints the graph as text
  *     close              ends the task
  */
-import { formatGoDuration, parseGoDuration } from '../../base/duration.ts';
-import { isObject } from '../../base/shape.ts';
+import { formatGoDuration, parseGoDuration } from '../../base/time/duration.ts';
+import { isObject } from '../../base/values/shape.ts';
 import { hasValue, timeNs } from '../../influx/block.ts';
 import type { Block } from '../../influx/block.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import type { QueryResult } from '../../influx/result.ts';
 import { queryResultJson } from '../../influx/result-json.ts';
-import { formatRfc3339 } from '../../base/rfc3339.ts';
+import { formatRfc3339 } from '../../base/time/rfc3339.ts';
 import type { LogValue } from '../environment.ts';
 import { definePipeline } from '../define.ts';
 import type { PipelineRun } from '../run.ts';

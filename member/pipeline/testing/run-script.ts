@@ -1,4 +1,4 @@
-import { present } from '../../base/assert.ts';
+import { present } from '../../base/errors/assert.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { definePipeline } from '../define.ts';

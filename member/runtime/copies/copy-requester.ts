@@ -7,8 +7,8 @@
  */
 import type { DataStart, PageQuestion } from '../../alerts/publishing/copy-messages.ts';
 import type { Source } from '../../alerts/publishing/opinions.ts';
-import type { Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import type { TakeResult } from '../../pipeline/ports/attached-run.ts';
 import { askOne, type OpinionPeers } from '../questions/opinion-peers.ts';
 import { getCopyOffers, getCopyPage } from '../questions/questions.ts';

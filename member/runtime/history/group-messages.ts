@@ -8,7 +8,7 @@ import type { Change, GroupAlert, HandlerResult, Note } from '../../alerts/model
 import { startOf } from '../../alerts/history/position.ts';
 import type { Search } from '../../alerts/history/search.ts';
 import { alertKey } from '../../alerts/model/event-key.ts';
-import { grouped } from '../../base/grouped.ts';
+import { grouped } from '../../base/values/grouped.ts';
 import { mostApartMs, searchChanges, type AskAll } from './history-search.ts';
 
 /**

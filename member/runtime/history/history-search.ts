@@ -8,7 +8,7 @@
 import { identityOf, mergeInto, type Change, type Note, type Position } from '../../alerts/model/notes.ts';
 import { comparePositions, isEndOfPage, positionOf, startOf } from '../../alerts/history/position.ts';
 import { hasOutcome, type Found, type Search } from '../../alerts/history/search.ts';
-import { historyPageSize } from '../../base/history-words.ts';
+import { historyPageSize } from '../../base/alerts/history-words.ts';
 
 /** Asks all members that can be asked, and returns the answers that it gets. */
 export type AskAll = (search: Search) => Promise<readonly Found[]>;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { StampedObservation } from '../../base/observation.ts';
+import type { StampedObservation } from '../../base/cores/observation.ts';
 import { ObservationLog } from './observation-log.ts';
 
 function logOf(count: number): { readonly log: ObservationLog; readonly heard: StampedObservation[] } {

@@ -3,8 +3,8 @@
  * that can't wait, such as the alerts core. Times are of the monotonic clock.
  */
 import type { Opinion, Question } from '../../alerts/publishing/opinions.ts';
-import type { Millis } from '../../base/deadline.ts';
-import { grouped } from '../../base/grouped.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import { grouped } from '../../base/values/grouped.ts';
 import type { ClockPort } from '../ports.ts';
 import { askAll, type OpinionPeers } from '../questions/opinion-peers.ts';
 import { getOpinions } from '../questions/questions.ts';

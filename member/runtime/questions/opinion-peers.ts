@@ -3,8 +3,8 @@
  * `OpinionPeers`.
  */
 import type { OpinionsAnswer, OpinionsRequest } from '../../alerts/publishing/opinions.ts';
-import type { Millis } from '../../base/deadline.ts';
-import type { MemberId } from '../../base/ids.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
 import type { PeerQuestion } from './questions.ts';
 
 /** The other members, as far as the tasks need them. */

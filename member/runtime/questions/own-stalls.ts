@@ -3,7 +3,7 @@
  * timers before its sockets, so a question times out although the answer has arrived. Many callers take silence for
  * consent. Times are of the monotonic clock.
  */
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import type { ClockPort } from '../ports.ts';
 import type { OpinionPeers } from './opinion-peers.ts';
 

@@ -16,7 +16,7 @@ import type {
   WritesAnswer,
   WritesQuestion,
 } from '../../alerts/publishing/opinions.ts';
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 
 /** Pass one to `askOne` or `askAll`. */
 export interface PeerQuestion<Answer> {

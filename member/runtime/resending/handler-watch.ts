@@ -5,8 +5,8 @@
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import { feedOf } from '../../alerts/model/script-topic.ts';
 import type { AlertsState } from '../../alerts/state.ts';
-import type { Millis } from '../../base/deadline.ts';
-import { shownTopic } from '../../base/script-topic.ts';
+import type { Millis } from '../../base/time/deadline.ts';
+import { shownTopic } from '../../base/rules/script-topic.ts';
 import type { RefusedLevel } from './refused-levels.ts';
 
 /** An event that ends without a result, such as one that an owner has dropped, gets a successor after this time. */

@@ -6,7 +6,7 @@
 import type { Delivery, HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import { ageMs } from '../../alerts/step/age.ts';
-import type { Millis } from '../../base/deadline.ts';
+import type { Millis } from '../../base/time/deadline.ts';
 import type { HandlerWatch } from './handler-watch.ts';
 import { inTurn, type RefusedLevel } from './refused-levels.ts';
 

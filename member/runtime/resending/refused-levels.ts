@@ -8,8 +8,8 @@ import type { Obstacle } from '../../alerts/model/handler-port.ts';
 import { levelRank } from '../../alerts/model/level.ts';
 import type { Change, HandlerResult } from '../../alerts/model/notes.ts';
 import type { AlertsState } from '../../alerts/state.ts';
-import { byteOrder } from '../../base/byte-order.ts';
-import { remembered } from '../../base/remembered.ts';
+import { byteOrder } from '../../base/go/byte-order.ts';
+import { remembered } from '../../base/values/remembered.ts';
 import { isTooOldToResend } from '../topics/firing.ts';
 
 /** One alert's last change, which one handler's receiver has refused. */

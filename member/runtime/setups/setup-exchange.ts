@@ -6,8 +6,8 @@
  * no call while nothing changes. Digests may cover secrets, so they are *keyed* with the caller's random key before
  * they are sent.
  */
-import type { MemberId } from '../../base/ids.ts';
-import { remembered } from '../../base/remembered.ts';
+import type { MemberId } from '../../base/cluster/ids.ts';
+import { remembered } from '../../base/values/remembered.ts';
 import type { Ending, Logins, OfferedUsers, UserHash } from '../../cluster/logins.ts';
 import { changesOf, withChanges } from '../../cluster/setup-changes.ts';
 import type { Setup, SetupAnswer, SetupRequest, SetupTask } from '../../cluster/setup.ts';

@@ -2,7 +2,7 @@
  * Compares one of a member's alert services with its entry in the cluster's table (rule D48). The result says whether
  * the entry must be applied, or why it can't be. `ServiceFollower` asks about every service after each change.
  */
-import { isSameJson } from '../../base/sorted-json.ts';
+import { isSameJson } from '../../base/values/sorted-json.ts';
 import type { TableEntry } from '../../cluster/table-entry.ts';
 import type { ConfigState, Override } from '../../config/overrides/config-overrides.ts';
 import {

@@ -6,7 +6,7 @@ import type { Act, NewAct, Person } from '../../alerts/model/notes.ts';
 import { eventState } from '../../alerts/queries.ts';
 import type { SilenceRecord } from '../../alerts/model/silence.ts';
 import type { AlertsState } from '../../alerts/state.ts';
-import { shownTopic } from '../../base/script-topic.ts';
+import { shownTopic } from '../../base/rules/script-topic.ts';
 
 /**
  * An act on one alert. It gets the alert's task and tags, so that a search finds it. `subject` is the ID of an

@@ -7,9 +7,9 @@ import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { feedOf } from '../../alerts/model/script-topic.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import type { ListedReceivers } from '../../api/receivers.ts';
-import { grouped } from '../../base/grouped.ts';
+import { grouped } from '../../base/values/grouped.ts';
 import { isSending, roleRank } from '../../health/routes/route.ts';
-import { shownTopic, taskOfTopic } from '../../base/script-topic.ts';
+import { shownTopic, taskOfTopic } from '../../base/rules/script-topic.ts';
 import { topicRoutes, wiringOf, type Services } from '../../handlers/routes/routes.ts';
 
 const mostReceivers = 50;

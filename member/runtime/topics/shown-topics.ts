@@ -10,8 +10,8 @@ import type { Level } from '../../alerts/model/publication.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import { isAbandoned } from '../../alerts/step/owners.ts';
 import { isOnlyMemory } from '../../alerts/topics/inline-topics.ts';
-import { grouped } from '../../base/grouped.ts';
-import { shownTopic, taskOfTopic } from '../../base/script-topic.ts';
+import { grouped } from '../../base/values/grouped.ts';
+import { shownTopic, taskOfTopic } from '../../base/rules/script-topic.ts';
 
 /** The topics that a name stands for. A script topic's whole name stands for none, or it would confirm a guess. */
 export function topicsBehind(state: AlertsState, name: string): readonly string[] {

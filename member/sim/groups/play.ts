@@ -4,7 +4,7 @@
  */
 import { levels, type Level } from '../../alerts/model/publication.ts';
 import { outlookText } from '../../api/group-outlook-text.ts';
-import { randomBelow, seededRandom, type Random } from '../../base/random.ts';
+import { randomBelow, seededRandom, type Random } from '../../base/cores/random.ts';
 import { isolate, silenceFor } from '../silence-run.ts';
 import type { Delivery } from '../sim-receiver.ts';
 import { TaskCluster } from '../task-cluster.ts';

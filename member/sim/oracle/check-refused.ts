@@ -3,7 +3,7 @@
  * `alerts/post`, which is in the same cluster, has refused nothing, and is judged by `judge.ts`. The exemptions are in
  * oracle.md.
  */
-import { grouped } from '../../base/grouped.ts';
+import { grouped } from '../../base/values/grouped.ts';
 import type { Delivery } from '../sim-receiver.ts';
 import { refusingHandler } from './obstacles.ts';
 import { outages, type Plan } from './plan.ts';

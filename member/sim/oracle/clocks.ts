@@ -1,5 +1,5 @@
 /** Draws plans in which the clocks of members or hosts are wrong for a while (rules D16 and D45). */
-import { present } from '../../base/assert.ts';
+import { present } from '../../base/errors/assert.ts';
 import { Dice } from '../dice.ts';
 import { drawPlan, storm, type Fault, type Plan, type Point } from './plan.ts';
 import { taskNames, type TaskName } from './scripts.ts';

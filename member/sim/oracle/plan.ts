@@ -1,5 +1,5 @@
 /** Draws everything that happens in one of the oracle's runs, so that a cluster and a standalone member can both play it. */
-import { present } from '../../base/assert.ts';
+import { present } from '../../base/errors/assert.ts';
 import { Dice } from '../dice.ts';
 import type { FileChange } from './load-files.ts';
 import type { ReceiverObstacle } from './obstacles.ts';

@@ -1,6 +1,6 @@
 /** Draws and plays changes of alert services that each reach one member of a cluster with `share-services` (rule D48). */
-import { sortedJson } from '../../base/sorted-json.ts';
-import type { WireValue } from '../../base/wire-value.ts';
+import { sortedJson } from '../../base/values/sorted-json.ts';
+import type { WireValue } from '../../base/values/wire-value.ts';
 import type { ConfigPath } from '../../config/overrides/config-overrides.ts';
 import type { MemberConfig } from '../../config/schema.ts';
 import { Dice } from '../dice.ts';

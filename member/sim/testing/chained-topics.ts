@@ -1,6 +1,6 @@
 /** A random run in which owners pass events on to another topic, or have no room for them. */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
-import { present } from '../../base/assert.ts';
+import { present } from '../../base/errors/assert.ts';
 import { checkConvergence, checkNothingLost, checkSecondDeliveries } from '../check-run.ts';
 import type { FaultKind } from '../drawn-options.ts';
 import { FaultInjector } from '../fault-injector.ts';

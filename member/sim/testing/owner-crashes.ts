@@ -1,5 +1,5 @@
 /** Measures what happens after the first owner of a topic crashes. */
-import { present } from '../../base/assert.ts';
+import { present } from '../../base/errors/assert.ts';
 import { lanSettings } from '../../gossip/settings.ts';
 import { simPublication } from '../sim-publication.ts';
 import { SimWorld, type Witness } from '../sim-world.ts';

@@ -1,5 +1,5 @@
 import type { HandlerSpec, SendLimits } from '../../alerts/model/event.ts';
-import { utc } from '../../base/time-zone.ts';
+import { utc } from '../../base/time/time-zone.ts';
 import { assumedEnvironment } from '../../handlers/assumed-services.ts';
 import { prepareHandler } from '../../handlers/handlers.ts';
 import { paceKeys } from '../../handlers/routes/destination-key.ts';

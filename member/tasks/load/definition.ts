@@ -2,11 +2,11 @@
  * Reads the definition files in the folder that the `[load]` section names. Like Go's JSON decoder, it ignores the case
  * of property names and skips unknown properties.
  */
-import { err, ok, type Result } from '../../base/result.ts';
-import { isObject } from '../../base/shape.ts';
-import { lineAt } from '../../base/text-decoding.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
+import { isObject } from '../../base/values/shape.ts';
+import { lineAt } from '../../base/files/text-decoding.ts';
 import { readVars } from '../task-vars.ts';
-import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/wire-value.ts';
+import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/values/wire-value.ts';
 
 export const taskKeys = ['template-id', 'dbrps', 'vars', 'members'];
 export const handlerKeys = ['topic', 'id', 'kind', 'options', 'match'];

@@ -2,10 +2,10 @@
  * Decides whether a change through the API has outdated a `[load]` file (rule D52). Such a file is skipped, at a start
  * and at a reload. In every other case the file wins.
  */
-import { declaresDatabases } from '../../base/dbrp-statement.ts';
-import { digest } from '../../base/digest.ts';
-import { sortedJson } from '../../base/sorted-json.ts';
-import type { JsonValue, StoreWrite } from '../../base/store.ts';
+import { declaresDatabases } from '../../base/rules/dbrp-statement.ts';
+import { digest } from '../../base/bytes/digest.ts';
+import { sortedJson } from '../../base/values/sorted-json.ts';
+import type { JsonValue, StoreWrite } from '../../base/cores/store.ts';
 import type { Catalog, CatalogChange } from '../catalog.ts';
 import { rowOfVars } from '../task-vars.ts';
 import type { Task, Template } from '../task.ts';

@@ -1,5 +1,5 @@
 /** Determines which files in the `[load]` folder are loaded, in what order, and what each one defines. */
-import { loadFolders, queryDataEnding, testEnding } from '../../base/project-files.ts';
+import { loadFolders, queryDataEnding, testEnding } from '../../base/files/project-files.ts';
 
 export { loadFolders };
 

@@ -1,5 +1,5 @@
 /** The content of a recording, for clients that use it to run scripts themselves. */
-import type { Result } from '../../base/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
 import type { Dbrp } from '../../pipeline/task-types.ts';
 

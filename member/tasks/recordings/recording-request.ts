@@ -1,11 +1,11 @@
 /** Reads the requests that start recordings and replays. Checks run in the same order as in Kapacitor 1.5.4. */
-import { err, ok, type Result } from '../../base/result.ts';
-import { parseRfc3339, zeroTimeNs } from '../../base/rfc3339.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
+import { parseRfc3339, zeroTimeNs } from '../../base/time/rfc3339.ts';
 import type { TaskType } from '../../pipeline/task-types.ts';
 import { badRequest, invalidId, type ApiError } from '../api-error.ts';
 import { isValidId } from '../task.ts';
 import { readBody, type RequestBody } from '../task-request.ts';
-import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/wire-value.ts';
+import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/values/wire-value.ts';
 import type { RecordedWrite } from './recorded-data.ts';
 import type { ReplayClock } from './recording.ts';
 

@@ -1,9 +1,9 @@
 /** Recordings and replays as the member stores them (http-api.md#recordings). */
-import { isObject } from '../../base/shape.ts';
-import type { JsonValue } from '../../base/store.ts';
+import { isObject } from '../../base/values/shape.ts';
+import type { JsonValue } from '../../base/cores/store.ts';
 import type { TaskType } from '../../pipeline/task-types.ts';
 import type { RunStats } from '../../pipeline/run.ts';
-import { isWireObject, type WireObject } from '../../base/wire-value.ts';
+import { isWireObject, type WireObject } from '../../base/values/wire-value.ts';
 
 export type WorkStatus = 'running' | 'finished' | 'failed';
 

@@ -1,6 +1,6 @@
 /** Checks arguments for methods and fields. Error messages match those from Go's `reflect` package. */
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import { goTypes } from '../text/go-types.ts';
 import type { ArgType } from './describe.ts';
 import { goTypeOf } from './value.ts';

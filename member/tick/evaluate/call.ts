@@ -1,9 +1,9 @@
 /** Calls an object's method or a global function. Error messages match those of Kapacitor 1.5.4. */
-import { isErrorOf } from '../../base/error-words.ts';
-import type { Result } from '../../base/result.ts';
+import { isErrorOf } from '../../base/errors/error-words.ts';
+import type { Result } from '../../base/errors/result.ts';
 import type { CallKind, CallNode, Position } from '../syntax/node.ts';
 import { Refusal, refusalAt } from '../syntax/refusal.ts';
-import { goQuote } from '../../base/go-quote.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
 import { checkArguments, checkField } from './arguments.ts';
 import type { Call, CallOutcome, PropertyDefinition, ScriptObject } from './describe.ts';
 import { capitalized, findChainMethod, findProperty } from './describe-lookup.ts';

@@ -18,7 +18,7 @@
  *
  *     export const windowModule = chainMethod('window', adding(WindowNode), ['Collects points …', '|window() …']);
  */
-import type { HelpTable } from '../../base/help.ts';
+import type { HelpTable } from '../../base/rules/help.ts';
 import type { LambdaNode } from '../syntax/node.ts';
 import type { ScriptValue } from './value.ts';
 

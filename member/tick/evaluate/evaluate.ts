@@ -6,8 +6,8 @@
  * an error. The language knows nothing about nodes (they describe themselves through `describe.ts`), clocks or time
  * zones, and it sees points only as columns (`lambda/column.ts`).
  */
-import { ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import type { ZoneOffset } from '../lambda/compiled.ts';
 import { evaluateConstant, type Constant } from '../lambda/constant.ts';
 import type {
@@ -24,7 +24,7 @@ import type {
   UnaryNode,
 } from '../syntax/node.ts';
 import { attempt, orRefuse, Refusal, refusalAt } from '../syntax/refusal.ts';
-import { goQuote } from '../../base/go-quote.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
 import { makeCall, objectOf } from './call.ts';
 import type { Scope, ScriptObject } from './describe.ts';
 import { findProperty } from './describe-lookup.ts';

@@ -1,5 +1,5 @@
 /** Lists an object's methods and properties, for completion and help in editors. */
-import type { Help } from '../../base/help.ts';
+import type { Help } from '../../base/rules/help.ts';
 import type { ArgType, MethodDefinition, ObjectDefinition, PropertyDefinition } from './describe.ts';
 
 export interface Offer {

@@ -1,6 +1,6 @@
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
-import { goQuote } from '../../base/go-quote.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
 import type { DynamicMethod, GlobalFunction, Scope } from './describe.ts';
 import type { ScriptValue } from './value.ts';
 

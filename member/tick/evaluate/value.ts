@@ -1,4 +1,4 @@
-import { formatGoDuration } from '../../base/duration.ts';
+import { formatGoDuration } from '../../base/time/duration.ts';
 import { goTypes } from '../text/go-types.ts';
 import { formatFloatShort } from '../text/number.ts';
 import { formatExpression } from '../syntax/printer.ts';

@@ -2,7 +2,7 @@
  * Compiles a typed lambda to a tree of closures. This back end generates no JavaScript at run time, so it also works in
  * pages whose content security policy forbids `eval`.
  */
-import { present } from '../../base/assert.ts';
+import { present } from '../../base/errors/assert.ts';
 import type { Cell, Column } from './column.ts';
 import { joinTime, negateInt, secondsOf } from './int64.ts';
 import type { KernelContext, Operand } from './kernel.ts';

@@ -8,7 +8,7 @@
  *     const columns = program.value.references.map((name) => block.columnOf(name));
  *     const kept = program.value.forColumns(columns).filter(columns, selection, count, into, run);
  */
-import type { Random } from '../../base/random.ts';
+import type { Random } from '../../base/cores/random.ts';
 import type { Cell, Column, Int, ValueType } from './column.ts';
 import type { OutputColumn } from './output-column.ts';
 import type { LambdaStates } from './state.ts';

@@ -1,6 +1,6 @@
-import { seededRandom } from '../../base/random.ts';
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { seededRandom } from '../../base/cores/random.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import type { Node } from '../syntax/node.ts';
 import { closureOf } from './closures.ts';
 import type { Cell, Int, ValueType } from './column.ts';

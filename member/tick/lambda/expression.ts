@@ -3,10 +3,10 @@
  * occurrence of a nested lambda gets its own state slot. So if a lambda variable is used twice, each use keeps separate
  * state, as in 1.5.4.
  */
-import { formatGoDuration } from '../../base/duration.ts';
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
-import { spend } from '../../base/work.ts';
+import { formatGoDuration } from '../../base/time/duration.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
+import { spend } from '../../base/cores/work.ts';
 import { formatFloatShort } from '../text/number.ts';
 import { patternOf } from '../text/pattern.ts';
 import type { Pattern } from '../text/pattern.ts';

@@ -1,4 +1,4 @@
-import type { Random } from '../../base/random.ts';
+import type { Random } from '../../base/cores/random.ts';
 import type { Pattern } from '../text/pattern.ts';
 import type { Cell, Int, ValueType } from './column.ts';
 import type { ZoneOffset } from './compiled.ts';

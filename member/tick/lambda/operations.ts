@@ -1,6 +1,6 @@
 /** Kapacitor 1.5.4's binary operators: the types that each accepts, and the result that it calculates. */
-import { byteOrder } from '../../base/byte-order.ts';
-import { countText } from '../../base/work.ts';
+import { byteOrder } from '../../base/go/byte-order.ts';
+import { countText } from '../../base/cores/work.ts';
 import type { Pattern } from '../text/pattern.ts';
 import type { BinaryOperator } from '../syntax/node.ts';
 import type { Int, ValueType } from './column.ts';

@@ -1,6 +1,6 @@
-import { seededRandom } from '../../base/random.ts';
-import { ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { seededRandom } from '../../base/cores/random.ts';
+import { ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import type { Node } from '../syntax/node.ts';
 import type { Column, ValueType } from './column.ts';
 import type { CompiledLambda, LambdaOptions } from './compiled.ts';

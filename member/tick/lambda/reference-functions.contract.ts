@@ -1,5 +1,5 @@
 /** The built-in lambda functions, reimplemented as simply as possible for the reference evaluator that tests use. */
-import { formatFloatPlain } from '../../base/plain-float.ts';
+import { formatFloatPlain } from '../../base/go/plain-float.ts';
 import { decodeUtf8 } from '../text/utf8.ts';
 import { formatDuration } from '../text/duration.ts';
 import { RowFailure } from './reference-values.contract.ts';

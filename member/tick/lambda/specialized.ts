@@ -1,4 +1,4 @@
-import { goQuote } from '../../base/go-quote.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
 import { closureOf } from './closures.ts';
 import type { RowClosure } from './closures.ts';
 import type { Cell, Column, ValueType } from './column.ts';

@@ -1,6 +1,6 @@
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
-import { goQuote } from '../../base/go-quote.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
 import { goTypes } from '../text/go-types.ts';
 import type { ValueType } from './column.ts';
 import { mismatch, resultOf, textOf, typeName } from './expression.ts';

@@ -1,5 +1,5 @@
 import { decodeRune, decodeUtf8 } from '../text/utf8.ts';
-import { goQuoteRune } from '../../base/go-quote.ts';
+import { goQuoteRune } from '../../base/go/go-quote.ts';
 import type { LexedToken, TokenType } from './token.ts';
 
 const endOfText = -1;

@@ -1,8 +1,8 @@
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import { checkPattern } from '../text/pattern.ts';
 import { parseDuration } from '../text/duration.ts';
-import { goQuote } from '../../base/go-quote.ts';
+import { goQuote } from '../../base/go/go-quote.ts';
 import type { Comment, Node, Position } from './node.ts';
 import type { Token } from './token.ts';
 

@@ -1,5 +1,5 @@
-import { err } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { err } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 import { binaryOperatorOf, bindingPower } from './operators.ts';
 import { parseLiteral } from './literal.ts';
 import type {

@@ -2,7 +2,7 @@
  * Prints a script in the same format as Kapacitor 1.5.4's formatter. Comments are preserved, and formatting is
  * idempotent.
  */
-import { formatFloatPlain } from '../../base/plain-float.ts';
+import { formatFloatPlain } from '../../base/go/plain-float.ts';
 import { formatDuration } from '../text/duration.ts';
 import type { CallNode, Comment, LambdaNode, Node, Program, ReferenceNode, StatementNode } from './node.ts';
 

@@ -1,4 +1,4 @@
-import { err, ok, type Result } from '../../base/result.ts';
+import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { Position, ScriptError } from './node.ts';
 
 /** An error in a script. The parser and the evaluator throw it, and their entry points catch it with `attempt`. */

@@ -2,8 +2,8 @@
  * Durations in the notation of TICKscript and InfluxQL: `1h30m`, with the units u µ ms s m h d w. Strings may
  * also have ns. Values are nanoseconds.
  */
-import { err, ok } from '../../base/result.ts';
-import type { Result } from '../../base/result.ts';
+import { err, ok } from '../../base/errors/result.ts';
+import type { Result } from '../../base/errors/result.ts';
 
 const unitNs = {
   ns: 1n,

@@ -1,5 +1,5 @@
 /** Formats and parses floats like Go's `strconv`. */
-import { formatFloatPlain } from '../../base/plain-float.ts';
+import { formatFloatPlain } from '../../base/go/plain-float.ts';
 
 /**
  * Formats like Go's `%v`: the shortest representation, with an exponent for values of 1e+06 and above, or below 1e-04.

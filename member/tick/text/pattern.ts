@@ -1,6 +1,6 @@
 /** Regular expressions in Go's syntax (RE2), with linear matching time. Compiled patterns are cached. */
 import { RE2JS, RE2JSException } from 're2js';
-import { countText, spend, timed, TooMuchWork } from '../../base/work.ts';
+import { countText, spend, timed, TooMuchWork } from '../../base/cores/work.ts';
 import { nativeTest } from './native-pattern.ts';
 
 export interface Pattern {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { formatDuration, parseDuration } from './duration.ts';
 import { formatFloatShort, parseFloat64 } from './number.ts';
-import { goQuote, goQuoteRune } from '../../base/go-quote.ts';
-import { formatFloatPlain } from '../../base/plain-float.ts';
-import { utf8Length } from '../../base/utf8.ts';
+import { goQuote, goQuoteRune } from '../../base/go/go-quote.ts';
+import { formatFloatPlain } from '../../base/go/plain-float.ts';
+import { utf8Length } from '../../base/bytes/utf8.ts';
 import { decodeUtf8, encodeUtf8 } from './utf8.ts';
 import fc from 'fast-check';
 

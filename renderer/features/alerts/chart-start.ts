@@ -1,4 +1,4 @@
-import type { Curve } from '../../../member/base/rule-view.ts';
+import type { Curve } from '../../../member/base/rules/rule-view.ts';
 
 const shortestMs = 60_000;
 

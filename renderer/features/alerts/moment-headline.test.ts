@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { seeSample } from '../../../member/authoring/rule-view/see-sample.ts';
-import { groupOf } from '../../../member/base/rule-view.ts';
+import { seeSample } from '../../../electron/authoring/rule-view/see-sample.ts';
+import { groupOf } from '../../../member/base/rules/rule-view.ts';
 import { momentHeadline } from './moment-headline.ts';
 
 const place = { db: 'telegraf', rp: 'autogen' };

@@ -1,5 +1,5 @@
 /** The headline for one change of an alert. A replayed value is named only if it fits the record. This module has no side effects. */
-import type { RuleView, ViewGroup } from '../../../member/base/rule-view.ts';
+import type { RuleView, ViewGroup } from '../../../member/base/rules/rule-view.ts';
 import { causeWords } from '../../shared/rule-view/cause-words.ts';
 import { timingCause } from '../../shared/rule-view/causes.ts';
 import type { RecordedChange } from '../../shared/rule-view/chart-parts.ts';

@@ -17,7 +17,7 @@ import { BacktestFacts } from './backtest-facts.tsx';
 import { momentText, story } from './backtest-words.ts';
 import { DayBars } from './day-bars.tsx';
 import { IncidentList } from './incident-list.tsx';
-import { lengthText } from '../../../member/base/duration.ts';
+import { lengthText } from '../../../member/base/time/duration.ts';
 
 interface BacktestResultsProps {
   readonly run: BacktestRun;

@@ -10,8 +10,8 @@ import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import type { Subject } from './use-subjects.ts';
-import { lengthText } from '../../../member/base/duration.ts';
-import { ruleNameOf } from '../../../member/base/rule-name.ts';
+import { lengthText } from '../../../member/base/time/duration.ts';
+import { ruleNameOf } from '../../../member/base/rules/rule-name.ts';
 
 const ranges = [1, 24, 7 * 24, 14 * 24, 30 * 24, 90 * 24];
 

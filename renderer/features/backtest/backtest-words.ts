@@ -1,7 +1,7 @@
 import { timesText, type BacktestReport, type BacktestSummary } from '../../../electron/contract/backtest-summary.ts';
 import { session } from '../../shared/app/session.ts';
 import { counted, hourMinute } from '../../state/selectors/words.ts';
-import { lengthText } from '../../../member/base/duration.ts';
+import { lengthText } from '../../../member/base/time/duration.ts';
 
 /** Such as `17 Feb`. */
 export function dayText(at: number): string {

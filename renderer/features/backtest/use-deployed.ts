@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { useBacktest } from '../../shared/backtest/backtest-run.ts';
 import type { Subject } from './use-subjects.ts';

@@ -1,5 +1,5 @@
 /** Names what a command line does. This module has no side effects. */
-import { ownOf } from '../../../member/base/own-members.ts';
+import { ownOf } from '../../../member/base/values/own-members.ts';
 
 /** By the line's first words. */
 const names: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@ import { CircleX } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { configCommand } from '../../../electron/contract/config-command.ts';
 import type { ConfigCheck } from '../../../electron/contract/configuration.ts';
-import { tomlChanges } from '../../../member/base/toml-text.ts';
+import { tomlChanges } from '../../../member/base/config/toml-text.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import { configSecrets } from '../../shared/text/secrets.ts';
 import { Button } from '../../ui/button.tsx';

@@ -3,7 +3,7 @@ import { CircleX } from 'lucide-react';
 import { useEffect, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { createPortal } from 'react-dom';
 import type { ConfigCheck, MemberConfigFile } from '../../../electron/contract/configuration.ts';
-import { tomlEntries, valueText, type TomlEntry } from '../../../member/base/toml-text.ts';
+import { tomlEntries, valueText, type TomlEntry } from '../../../member/base/config/toml-text.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import { hasMod } from '../../shared/app/keys.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';

@@ -3,7 +3,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 // The app lazy-loads this screen. Importing it here makes it open immediately.
 import './configuration-screen.tsx';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { offeredCommands, renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 
 async function configuration(): Promise<RenderedLab> {

@@ -2,7 +2,7 @@
 import { ListChecks, PanelRightOpen, RotateCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
-import { tomlChanges } from '../../../member/base/toml-text.ts';
+import { tomlChanges } from '../../../member/base/config/toml-text.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { configFile, useConfigs, type Configs } from './use-configs.ts';
 import { useDraft } from '../../shared/app/drafts.ts';

@@ -3,7 +3,7 @@ import { Eye, SlidersHorizontal, Undo2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { configCommand } from '../../../electron/contract/config-command.ts';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
-import { valueText, type TomlEntry } from '../../../member/base/toml-text.ts';
+import { valueText, type TomlEntry } from '../../../member/base/config/toml-text.ts';
 import { variableOf } from '../../../member/config/environment.ts';
 import { isSectionName, optionAt, sections } from '../../../member/config/schema.ts';
 import { factList, InspectorPane, OptionHead, Part, TradeOff } from './inspector-parts.tsx';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import { allowedText, fixFor, sourceNotes } from './option-words.ts';
 

@@ -1,8 +1,8 @@
 /** UI text for the kapacitor.conf options: defaults, allowed values, end-of-line notes, and quick fixes. */
 import type { ConfigCheck, ConfigValue, MemberConfigFile } from '../../../electron/contract/configuration.ts';
-import type { Field, FieldKind } from '../../../member/base/config-fields.ts';
-import { maskedText } from '../../../member/base/find-secrets.ts';
-import { tomlEntries, tomlEntry, valueText } from '../../../member/base/toml-text.ts';
+import type { Field, FieldKind } from '../../../member/base/config/config-fields.ts';
+import { maskedText } from '../../../member/base/secrets/find-secrets.ts';
+import { tomlEntries, tomlEntry, valueText } from '../../../member/base/config/toml-text.ts';
 import { variableOf } from '../../../member/config/environment.ts';
 import { tomlValue } from '../../../member/config/print.ts';
 import { optionAt } from '../../../member/config/schema.ts';

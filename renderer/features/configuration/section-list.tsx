@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from 'react';
 import { CircleX, type LucideIcon } from 'lucide-react';
-import type { TomlEntry } from '../../../member/base/toml-text.ts';
+import type { TomlEntry } from '../../../member/base/config/toml-text.ts';
 import { classes } from '../../ui/class-names.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
 import { Icon } from '../../ui/icon.tsx';

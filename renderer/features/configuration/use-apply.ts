@@ -3,7 +3,7 @@
  */
 import { CircleX, RotateCw } from 'lucide-react';
 import { create } from 'zustand';
-import { tomlChanges, withTomlChange } from '../../../member/base/toml-text.ts';
+import { tomlChanges, withTomlChange } from '../../../member/base/config/toml-text.ts';
 import { configFile } from './use-configs.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { draftSaved } from '../../shared/app/drafts.ts';

@@ -5,7 +5,7 @@ import { BellOff, Check, KeyRound, Minus, TriangleAlert } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
 import type { ClusterContents, CopyResult, CopyName } from '../../../electron/contract/connections.ts';
 import { shellWord } from '../../../electron/contract/shell-word.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { counted, duration } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

@@ -7,7 +7,7 @@ import {
   type TunnelSettings,
 } from '../../../electron/contract/connections.ts';
 import type { ConnectionState } from '../../../electron/contract/state.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 
 export interface Draft {
   readonly settings: ConnectionSettings;

@@ -1,6 +1,6 @@
 /** Pure functions that validate line protocol with the members' own parser and explain any errors. */
-import { isErrorOf } from '../../../member/base/error-words.ts';
-import { decodeUtf8 } from '../../../member/base/utf8.ts';
+import { isErrorOf } from '../../../member/base/errors/error-words.ts';
+import { decodeUtf8 } from '../../../member/base/bytes/utf8.ts';
 import { lineEnd, scanLine } from '../../../member/influx/line-protocol/scan-line.ts';
 
 export interface LineFix {

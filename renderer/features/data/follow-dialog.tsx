@@ -2,7 +2,7 @@
 import { useEffect, useState, type ReactElement } from 'react';
 import { costText, readTag } from '../../../electron/contract/following.ts';
 import type { FollowCost, FollowSource } from '../../../member/api/follow.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
 import type { InfluxChoice } from '../../shared/backtest/backtest-run.ts';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { withQuery } from '../../../member/api/routes/route.ts';
-import { isSeries } from '../../../member/base/series/read-series.ts';
+import { isSeries } from '../../../electron/contract/series/read-series.ts';
 import { ratesOf } from '../../shared/api/rates.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';

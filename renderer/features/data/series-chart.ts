@@ -1,5 +1,5 @@
 /** The first run through described series, as lines for a chart. Times are milliseconds since the start. */
-import { valueAt, type Described } from '../../../member/base/series/series.ts';
+import { valueAt, type Described } from '../../../electron/contract/series/series.ts';
 import type { ChartLine } from '../../shared/chart/time-chart.tsx';
 
 const mostLines = 8;

@@ -1,6 +1,6 @@
 import { useMemo, type ReactElement } from 'react';
 import type { UnfedTask } from '../../../member/api/follow.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { useCatalogs } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';

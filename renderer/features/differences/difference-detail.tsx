@@ -2,7 +2,7 @@
 import { RotateCw } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { inList } from '../../../electron/contract/verdict/problem.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { useIsLab } from '../../shared/app/lab-context.tsx';
 import { openTask } from '../../shared/app/session.ts';
 import { ChangeDiff } from '../../shared/review/change-diff.tsx';

@@ -2,7 +2,7 @@ import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 // The app lazy-loads this view. Importing it here makes it open immediately.
 import './differences-view.tsx';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 
 async function differences(): Promise<RenderedLab> {

@@ -4,8 +4,8 @@ import type { ComparedItem, Comparison } from '../../../electron/contract/config
 import { commandLine, curl, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { getConfigSection } from '../../../member/api/routes/config.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { ruleNameOf } from '../../../member/base/rule-name.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { ruleNameOf } from '../../../member/base/rules/rule-name.ts';
 import { apiUrl } from '../../state/selectors/commands.ts';
 import { defineCommand } from './define-command.ts';
 

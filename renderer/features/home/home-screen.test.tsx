@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 test('shows what will run, its ports on request, and mentions ports that are in use', async () => {

@@ -2,7 +2,7 @@
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
-import { pagePath } from '../../../member/base/page-link.ts';
+import { pagePath } from '../../../member/base/alerts/page-link.ts';
 import { nameOf } from '../../state/selectors/names.ts';
 
 export interface InboxRow {

@@ -1,7 +1,7 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { fakeDeliveries } from '../../testing/fake-inbox.ts';
 import { fakeEvents } from '../../testing/fake-topics.ts';
 import { openScene } from '../../testing/scenes.ts';

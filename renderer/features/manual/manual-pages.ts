@@ -1,6 +1,6 @@
 /** The pages of the manual, parsed. A *place* is a page's path in the repository, with an optional `#heading`. */
 import { lexer, walkTokens, type MarkedToken } from 'marked';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { readHeading } from './heading.ts';
 
 /** A heading and everything up to the next one. */

@@ -2,7 +2,7 @@
 import './manual.css';
 import { ArrowLeft } from 'lucide-react';
 import { useLayoutEffect, useMemo, useRef, useState, type MouseEvent, type ReactElement, type ReactNode } from 'react';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { SearchField } from '../../ui/search-field.tsx';

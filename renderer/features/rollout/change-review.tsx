@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { canRollOut, effectOf, type RolloutChange } from '../../../electron/contract/connections.ts';
 import { inList } from '../../../electron/contract/verdict/problem.ts';
-import { ruleNameOf } from '../../../member/base/rule-name.ts';
+import { ruleNameOf } from '../../../member/base/rules/rule-name.ts';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { useMemberNames } from '../../shared/app/lab-context.tsx';
 import { openTask, useSession } from '../../shared/app/session.ts';

@@ -1,6 +1,6 @@
 import { act, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { session } from '../../shared/app/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 

@@ -1,5 +1,5 @@
 /** The counts at the end of a script's lines: what each node passes on. */
-import type { RuleView, ViewStep } from '../../../member/base/rule-view.ts';
+import type { RuleView, ViewStep } from '../../../member/base/rules/rule-view.ts';
 import { figure } from '../../state/selectors/words.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
 import type { ScriptNodes } from './editor/script-nodes.ts';

@@ -2,8 +2,8 @@
  * Merges the task and template lists from all members. The result records which members have each item, and which of
  * them have a different version.
  */
-import { grouped } from '../../../member/base/grouped.ts';
-import { ruleNameOf } from '../../../member/base/rule-name.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { ruleNameOf } from '../../../member/base/rules/rule-name.ts';
 import type { ListedTask, ListedTemplate } from '../../shared/api/tasks.ts';
 
 export interface Row<T> {

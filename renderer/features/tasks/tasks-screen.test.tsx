@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { present } from '../../../member/base/assert.ts';
-import { ok } from '../../../member/base/result.ts';
+import { present } from '../../../member/base/errors/assert.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { discardNewTask, useNewTask } from '../../shared/rules/new-task.ts';
 import { FakeApiError } from '../../testing/fake-api.ts';

@@ -1,6 +1,6 @@
 /** The parts shared by the timelines of the present and the past: the time axis and the lane names. */
 import type { ReactElement } from 'react';
-import { mentionsRule } from '../../../member/base/rule-name.ts';
+import { mentionsRule } from '../../../member/base/rules/rule-name.ts';
 import { useRuleNames } from '../../shared/tasks/rule-names.tsx';
 import { axisTicks, type TimelineFrame, type TimelineScene } from '../../state/layout/timeline.ts';
 import { clock, hourMinute } from '../../state/selectors/words.ts';

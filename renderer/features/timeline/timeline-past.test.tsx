@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 const nameOf = (name: string) =>

@@ -3,8 +3,8 @@ import { qualities as qualityLevels } from '../../../member/handlers/options.ts'
 import { Check } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { formatGoDuration } from '../../../member/base/duration.ts';
-import type { JsonValue } from '../../../member/base/store.ts';
+import { formatGoDuration } from '../../../member/base/time/duration.ts';
+import type { JsonValue } from '../../../member/base/cores/store.ts';
 import type { FormField } from '../../../member/handlers/form.ts';
 import { listOf, recordOf, textOf } from '../../../member/handlers/json-parts.ts';
 import { parseOptionDuration } from '../../../member/handlers/options.ts';

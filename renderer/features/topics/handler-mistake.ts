@@ -1,6 +1,6 @@
 /** Puts a member's refusal of a handler into plain words, and finds the field that it is about. */
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { isErrorOf } from '../../../member/base/error-words.ts';
+import { isErrorOf } from '../../../member/base/errors/error-words.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { capital } from '../../state/selectors/words.ts';
 

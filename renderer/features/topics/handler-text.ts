@@ -5,10 +5,10 @@
 import { isMap, isScalar, LineCounter, parse, parseDocument, Scalar, stringify } from 'yaml';
 import { inSequence, userShell, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { JsonValue } from '../../../member/base/store.ts';
-import { lookAlikeWarnings, nestingProblem, parseYamlWith } from '../../../member/base/text-checks.ts';
-import { commentedValues } from '../../../member/base/yaml-comments.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import type { JsonValue } from '../../../member/base/cores/store.ts';
+import { lookAlikeWarnings, nestingProblem, parseYamlWith } from '../../../member/base/files/text-checks.ts';
+import { commentedValues } from '../../../electron/authoring/check/yaml-comments.ts';
 import { fillHidden, hideIn } from '../../../member/config/overrides/hidden-options.ts';
 import { recordOf, textOf, type JsonObject } from '../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';

@@ -1,7 +1,7 @@
 /** Joins each topic with its handlers, their backlogs and its open alerts. This module has no side effects. */
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import type { Firing } from '../../../member/api/firing-account.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { isFailingLine, type Delivery } from '../../shared/alerts/delivery-summary.tsx';
 import { kindTitle } from '../../shared/alerts/receiver-words.ts';
 import type { BacklogRow } from '../../shared/api/backlogs.ts';

@@ -1,7 +1,7 @@
 /** A topic's drawer: where its events come from, who owns it, and who gets its recent events. */
 import { FileCode, Plus, Split } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { useCanChange, useHasOriginalApi, useHost } from '../../shared/app/lab-context.tsx';
 import { openNewHandler, openTask, openTopic } from '../../shared/app/session.ts';
 import { LinkRow, Section } from '../../shared/screen/inspector-parts.tsx';

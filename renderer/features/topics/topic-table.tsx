@@ -1,8 +1,8 @@
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { firingLevels } from '../../shared/alerts/level-counts.tsx';
 import { useReadFirst } from '../../shared/alerts/use-firing.ts';
 import { useHasOriginalApi, useHost } from '../../shared/app/lab-context.tsx';

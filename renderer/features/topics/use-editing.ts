@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { inSequence } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { deleteHandler, saveHandler } from '../../../member/api/routes/topics.ts';
-import type { Result } from '../../../member/base/result.ts';
+import type { Result } from '../../../member/base/errors/result.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { matcherOf } from '../../shared/alerts/handler-match.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';

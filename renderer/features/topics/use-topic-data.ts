@@ -4,9 +4,9 @@ import type { AlertRecord, HostState, TopicOwners } from '../../../electron/cont
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { listTopics } from '../../../member/api/routes/topics.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { mentionsRule } from '../../../member/base/rule-name.ts';
-import { inlineTopicName, taskOfTopic } from '../../../member/base/script-topic.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { mentionsRule } from '../../../member/base/rules/rule-name.ts';
+import { inlineTopicName, taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { inlineSpecs } from '../../../member/handlers/routes/inline-specs.ts';
 import { alertsIn } from '../../../member/health/routes/outline.ts';

@@ -5,7 +5,7 @@
 import type { AlertRecord } from '../../../electron/contract/state.ts';
 import type { HandlerSpec, MatchContext } from '../../../member/alerts/model/event.ts';
 import { levels } from '../../../member/alerts/model/publication.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { handlerTraps } from '../../../member/handlers/check/handler-traps.ts';
 import { fedTopics } from '../../../member/handlers/check/routes.ts';
 import { topicSources } from '../../../member/handlers/check/topic-sources.ts';

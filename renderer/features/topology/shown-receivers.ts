@@ -6,7 +6,7 @@ import { createContext } from 'react';
 import { eventAccounts } from '../../../electron/contract/alert-account.ts';
 import type { HostState, LevelName } from '../../../electron/contract/state.ts';
 import type { ListedReceiver, ListedReceivers } from '../../../member/api/receivers.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { arrivedText } from '../../state/selectors/inbox.ts';
 

@@ -4,9 +4,9 @@
  */
 import { ChevronDown, Split } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import { grouped } from '../../../member/base/grouped.ts';
-import { mentionsRule } from '../../../member/base/rule-name.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { mentionsRule } from '../../../member/base/rules/rule-name.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { useWorld } from '../../shared/app/lab-context.tsx';
 import { session } from '../../shared/app/session.ts';
 import { Named, useRuleNames } from '../../shared/tasks/rule-names.tsx';

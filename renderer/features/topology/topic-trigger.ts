@@ -2,7 +2,7 @@
 import { samplePlace } from '../../../electron/contract/lab-series.ts';
 import type { Incident } from '../../../electron/contract/sample-data.ts';
 import { incidentRule, isMadeFrom } from '../../../electron/contract/shipped-rules.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { shippedScript } from '../../shared/rules/shipped-scripts.ts';
 import { factsOf } from '../../shared/tasks/task-facts.ts';

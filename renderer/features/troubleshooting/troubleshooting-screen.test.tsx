@@ -2,7 +2,7 @@ import { act, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 // The app lazy-loads this screen. Importing it here makes it open immediately.
 import './troubleshooting-screen.tsx';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { goTo } from '../../shared/app/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 

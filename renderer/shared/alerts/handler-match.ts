@@ -2,8 +2,8 @@
 import type { AlertRecord } from '../../../electron/contract/state.ts';
 import type { MatchContext, Matcher } from '../../../member/alerts/model/event.ts';
 import { levels } from '../../../member/alerts/model/publication.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
-import { localZone } from '../../../member/base/time-zone.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
+import { localZone } from '../../../member/base/time/time-zone.ts';
 import { compileMatch, type MatchRuntime } from '../../../member/handlers/match.ts';
 import { wallNow } from '../../ui/clock.ts';
 

@@ -2,7 +2,7 @@
 
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { digests, hiddenText } from '../../../member/api/hidden.ts';
-import { maskedText } from '../../../member/base/find-secrets.ts';
+import { maskedText } from '../../../member/base/secrets/find-secrets.ts';
 import { listOf, textOf, type JsonObject } from '../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { listed } from '../../state/selectors/words.ts';

@@ -1,7 +1,7 @@
 /** The one click that gets alerts raised or delivered again. */
 import type { ReactElement } from 'react';
 import type { LabTask } from '../../../electron/contract/state.ts';
-import { isFromChronograf } from '../../../member/base/rule-name.ts';
+import { isFromChronograf } from '../../../member/base/rules/rule-name.ts';
 import type { Remedy } from '../../state/selectors/story-parts.ts';
 import { Button } from '../../ui/button.tsx';
 import { showNote } from '../../ui/toasts.tsx';

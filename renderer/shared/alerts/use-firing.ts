@@ -5,7 +5,7 @@ import type { TopicOwners } from '../../../electron/contract/state.ts';
 import { mergeFiring, type Firing } from '../../../member/api/firing-account.ts';
 import { listSilences } from '../../../member/api/routes/alerts.ts';
 import type { silenceList } from '../../../member/api/silences.ts';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import type { z } from 'zod';
 import { useAnswering } from '../api/use-live.ts';
 import { SharedSource, useValues } from '../api/use-source.ts';

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { countsIn, type Arrival } from '../../../electron/contract/member-counts.ts';
 import { checkJson } from '../../../member/api/client.ts';
 import { getDebugVars, getRawDebugVars } from '../../../member/api/routes/server.ts';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { useIsLab } from '../app/lab-context.tsx';
 import { pauseAfter } from './rates.ts';
 import { useAnswering } from './use-live.ts';

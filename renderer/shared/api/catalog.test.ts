@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkedAnswer } from '../../../electron/contract/api-answers.ts';
-import { compileGlob } from '../../../member/base/glob.ts';
+import { compileGlob } from '../../../member/base/go/glob.ts';
 import { aTask } from '../../testing/fake-tasks.ts';
 import { readCatalog } from './catalog.ts';
 

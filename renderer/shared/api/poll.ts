@@ -3,7 +3,7 @@ import { checkedAnswer, type Get } from '../../../electron/contract/api-answers.
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { Reading } from '../../../electron/contract/firing.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { onChange } from './read-again.ts';
 

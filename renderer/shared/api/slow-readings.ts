@@ -1,7 +1,7 @@
 /** Scripts and handlers rarely change, so the screens that only count them read them slowly. */
 import { useEffect, useState } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useLab, useWorldParts } from '../app/lab-context.tsx';
 import { catalogs, type Catalog } from './catalog.ts';

@@ -1,7 +1,7 @@
 /** What each task of a member has counted, and how that has changed between readings. */
 import { taskCounts, type TaskCounts } from '../../../electron/contract/task-counts.ts';
 import { listTasks } from '../../../member/api/routes/tasks.ts';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { SharedSource } from './use-source.ts';
 

@@ -5,7 +5,7 @@ import type { HostError } from '../../../electron/contract/requests.ts';
 import { mayHaveHandlers } from '../../../member/api/odd-entries.ts';
 import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { listHandlers } from '../../../member/api/routes/topics.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import type { MemberApi } from './member-api.ts';
 import { useLivePaths, type Live } from './use-live.ts';
 

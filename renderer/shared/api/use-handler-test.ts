@@ -2,7 +2,7 @@
 import type { HostError } from '../../../electron/contract/requests.ts';
 import type { LevelName } from '../../../electron/contract/state.ts';
 import { testHandler } from '../../../member/api/routes/topics.ts';
-import { isErrorOf } from '../../../member/base/error-words.ts';
+import { isErrorOf } from '../../../member/base/errors/error-words.ts';
 import { postCommand } from '../../state/selectors/commands.ts';
 import { memberOf } from '../../state/selectors/names.ts';
 import { useLab } from '../app/lab-context.tsx';

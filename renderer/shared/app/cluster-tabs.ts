@@ -8,7 +8,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import { linkTo, windowLink, type HostLinks, type LabLink } from '../../../electron/contract/bridge.ts';
 import type { ClusterList } from '../../../electron/contract/state.ts';
-import { assert } from '../../../member/base/assert.ts';
+import { assert } from '../../../member/base/errors/assert.ts';
 import { FilmReader, type OpenedFilm } from '../../state/film-file.ts';
 import { feedFilm, feedWorld } from '../../state/store.ts';
 import { showNote } from '../../ui/toasts.tsx';

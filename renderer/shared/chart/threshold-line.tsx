@@ -1,6 +1,6 @@
 /** A threshold in a chart. If it comes from a var, the user can drag it, or move it with the arrow keys. */
 import { useState, type KeyboardEvent, type PointerEvent, type ReactElement } from 'react';
-import type { Threshold } from '../../../member/base/rule-view.ts';
+import type { Threshold } from '../../../member/base/rules/rule-view.ts';
 import type { ValueScale } from './chart-scale.ts';
 import { exactWords, thresholdWords } from '../rule-view/view-words.ts';
 

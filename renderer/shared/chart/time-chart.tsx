@@ -3,7 +3,7 @@
  * to the available width, so its text is never scaled. Solid bars and dots are on record; outlined bars are replayed.
  */
 import { useRef, type ReactElement, type ReactNode } from 'react';
-import type { RaisedLevel, Spell } from '../../../member/base/rule-view.ts';
+import type { RaisedLevel, Spell } from '../../../member/base/rules/rule-view.ts';
 import { clock, hourMinute } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { useSize } from '../../ui/use-size.ts';

@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { fakeDeliveries } from '../../testing/fake-inbox.ts';
 import { DeliveryPreview } from './preview.tsx';
 

@@ -1,9 +1,9 @@
 /** Reads a text file that the user has chosen in the window, in the same way as the command lines read theirs. */
 import { CircleX, TriangleAlert } from 'lucide-react';
-import { errorText } from '../../../member/base/error-text.ts';
-import { sizeLimits, tooLarge } from '../../../member/base/size-limits.ts';
-import type { Syntax } from '../../../member/base/text-checks.ts';
-import { decodeDocument } from '../../../member/base/text-file.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
+import { sizeLimits, tooLarge } from '../../../member/base/files/size-limits.ts';
+import type { Syntax } from '../../../member/base/files/text-checks.ts';
+import { decodeDocument } from '../../../member/base/files/text-file.ts';
 import { showNote } from '../../ui/toasts.tsx';
 
 /** Shows any warning in a toast. Returns null if the file is refused, and then the toast says why. */

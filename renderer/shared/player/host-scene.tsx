@@ -2,7 +2,7 @@
 import { Server, ServerOff } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { isSilent, rackOf } from '../../../electron/contract/sample-data.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { clock } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';

@@ -1,5 +1,5 @@
 /** The words for why a replay differs from the members' record. This module has no side effects. */
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { figure, hourMinute, listed } from '../../state/selectors/words.ts';
 import type { Cause } from './causes.ts';
 import type { Claim } from './claims.ts';

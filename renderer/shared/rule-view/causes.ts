@@ -1,6 +1,6 @@
 /** Finds out why the replay of one group differs from the members' record. This module has no side effects. */
 import type { Firing } from '../../../member/api/firing-account.ts';
-import type { RuleView, ViewGroup, Trace } from '../../../member/base/rule-view.ts';
+import type { RuleView, ViewGroup, Trace } from '../../../member/base/rules/rule-view.ts';
 import { changeOf, type NamedChange, type RuleRecord } from './record.ts';
 
 /** Why a group's replayed level is not the one that the members have. `cause-words.ts` has a phrase for each. */

@@ -1,6 +1,6 @@
 /** Turns a replay, and the members' record, into the parts of a chart. This module has no side effects. */
 import type { HistoryChange, HistoryEntry } from '../../../member/api/history.ts';
-import type { RaisedLevel, RuleView, ViewGroup, Spell, Threshold } from '../../../member/base/rule-view.ts';
+import type { RaisedLevel, RuleView, ViewGroup, Spell, Threshold } from '../../../member/base/rules/rule-view.ts';
 import { hourMinute } from '../../state/selectors/words.ts';
 import type { ChartLane, ChartLine } from '../chart/time-chart.tsx';
 import { levelWords, valueWords } from './view-words.ts';

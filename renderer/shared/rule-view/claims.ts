@@ -4,7 +4,7 @@
  */
 import { levelRank } from '../../../member/alerts/model/level.ts';
 import type { Firing } from '../../../member/api/firing-account.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import {
   traceFinder,
   type RaisedLevel,
@@ -12,7 +12,7 @@ import {
   type ViewGroup,
   type Trace,
   type TracedAlert,
-} from '../../../member/base/rule-view.ts';
+} from '../../../member/base/rules/rule-view.ts';
 import { findCause, type Cause } from './causes.ts';
 import { startOf, type NamedChange, type RuleRecord } from './record.ts';
 

@@ -1,5 +1,5 @@
 /** The words for what a draft changes. They cover only the groups whose replay agrees with the members. This module has no side effects. */
-import type { ChangedSpell, RuleView, ViewChange } from '../../../member/base/rule-view.ts';
+import type { ChangedSpell, RuleView, ViewChange } from '../../../member/base/rules/rule-view.ts';
 import { clock, counted, figure, hourMinute, listed } from '../../state/selectors/words.ts';
 import { differenceWords, namesOf } from './cause-words.ts';
 import type { Claim } from './claims.ts';

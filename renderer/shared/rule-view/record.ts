@@ -1,7 +1,7 @@
 /** What the members have recorded about one rule. This module has no side effects. */
 import type { Firing } from '../../../member/api/firing-account.ts';
 import type { HistoryChange, HistoryEntry } from '../../../member/api/history.ts';
-import type { AlertName, RaisedLevel } from '../../../member/base/rule-view.ts';
+import type { AlertName, RaisedLevel } from '../../../member/base/rules/rule-view.ts';
 
 /** A change of level, or the clearing of an alert by hand. */
 export interface NamedChange extends AlertName {

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { TaskContent } from '../../../electron/contract/rule-change.ts';
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
-import type { ViewAnswer, ViewQuestion } from '../../../member/base/rule-view.ts';
+import type { ViewAnswer, ViewQuestion } from '../../../member/base/rules/rule-view.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useIsLab, useIsPast, useLab } from '../app/lab-context.tsx';
 import { useSession } from '../app/session.ts';

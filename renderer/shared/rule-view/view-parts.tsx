@@ -1,8 +1,8 @@
 /** The parts that every view of a replay has: its headline, its source, and what takes the chart's place. */
 import { History } from 'lucide-react';
 import { useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
-import { isErrorOf } from '../../../member/base/error-words.ts';
-import type { ViewRead } from '../../../member/base/rule-view.ts';
+import { isErrorOf } from '../../../member/base/errors/error-words.ts';
+import type { ViewRead } from '../../../member/base/rules/rule-view.ts';
 import { capital, counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -1,7 +1,7 @@
 /** Asks the host one question about a rule, and repeats it while the window is visible. */
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { ViewJob } from '../../../member/api/rule-view.ts';
-import type { ViewAnswer } from '../../../member/base/rule-view.ts';
+import type { ViewAnswer } from '../../../member/base/rules/rule-view.ts';
 import { wallNow } from '../../ui/clock.ts';
 import type { ViewFailure } from './view-trouble.ts';
 

@@ -1,5 +1,5 @@
 /** Decides why a rule's view has no fresh replay. This module has no side effects. */
-import type { ViewAnswer } from '../../../member/base/rule-view.ts';
+import type { ViewAnswer } from '../../../member/base/rules/rule-view.ts';
 import type { useAccess } from './use-access.ts';
 
 export type ViewFailure = Extract<ViewAnswer, { kind: 'failed' }>;

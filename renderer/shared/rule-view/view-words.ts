@@ -1,5 +1,5 @@
 /** The words for a replay's values, and for why it has none. This module has no side effects. */
-import type { RuleView } from '../../../member/base/rule-view.ts';
+import type { RuleView } from '../../../member/base/rules/rule-view.ts';
 import { capital, clock, figure, listed } from '../../state/selectors/words.ts';
 
 export interface Headline {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { seriesToLines } from '../../../member/base/series/series-points.ts';
+import { seriesToLines } from '../../../electron/contract/series/series-points.ts';
 import { freshRule, type Rule } from './rule.ts';
 import { scriptOf } from './rule-script.ts';
 import { runTry } from '../try/run-try.ts';

@@ -2,8 +2,8 @@
  * Describes series that make a rule fire and recover. A description gives each field a list of steps, such as
  * `80 for 1m, to 4 over 5s, repeat` (see tests-and-backtests.md). This module has no side effects.
  */
-import { formatFloatPlain } from '../../../member/base/plain-float.ts';
-import { seriesField, seriesKey } from '../../../member/base/series/read-series.ts';
+import { formatFloatPlain } from '../../../member/base/go/plain-float.ts';
+import { seriesField, seriesKey } from '../../../electron/contract/series/read-series.ts';
 import { amountOf, isFromSums, secondsOf, type Rule } from './rule.ts';
 import { unitOf } from './rule-words.ts';
 import { isReached } from './unreachable-level.ts';

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { ruleId, type RuleId } from '../../../electron/contract/shipped-rules.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { isObject } from '../../../member/base/shape.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import type { Dbrp, ListedTask } from '../api/tasks.ts';
 import type { DraftStore } from '../app/persist-drafts.ts';

@@ -5,8 +5,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
-import { preview } from '../../../member/authoring/preview/preview.ts';
-import type { PreviewAlert } from '../../../member/authoring/preview/outcome.ts';
+import { preview } from '../../../electron/authoring/preview/preview.ts';
+import type { PreviewAlert } from '../../../electron/authoring/preview/outcome.ts';
 import {
   calculations,
   comparisons,

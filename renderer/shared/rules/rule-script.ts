@@ -2,7 +2,7 @@
  * Generates a TICKscript from a rule, and parses it back. A script can be shown as a form only if it survives this
  * round trip unchanged, so the form never loses anything.
  */
-import { formatFloatPlain } from '../../../member/base/plain-float.ts';
+import { formatFloatPlain } from '../../../member/base/go/plain-float.ts';
 import { expectDataVar } from '../../../member/health/tasks/task-counters.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { formatProgram } from '../../../member/tick/syntax/printer.ts';

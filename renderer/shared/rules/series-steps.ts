@@ -1,9 +1,9 @@
 /** Describes a lab's recent points as series (tests-and-backtests.md) that go on as they are. This module has no side effects. */
 import type { RecentWrite } from '../../../electron/contract/requests.ts';
-import { formatFloatPlain } from '../../../member/base/plain-float.ts';
-import { seriesField, seriesKey } from '../../../member/base/series/read-series.ts';
+import { formatFloatPlain } from '../../../member/base/go/plain-float.ts';
+import { seriesField, seriesKey } from '../../../electron/contract/series/read-series.ts';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
-import { describeSeries, type RealField, type RealSeries } from '../../../member/authoring/drill/real-series.ts';
+import { describeSeries, type RealField, type RealSeries } from '../../../electron/authoring/drill/real-series.ts';
 
 export function realSeries(writes: readonly RecentWrite[]): readonly RealSeries[] {
   const parser = new LineProtocolParser();

@@ -1,5 +1,5 @@
 /** The scripts of the shipped rules, which are part of the page. */
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import type { RuleId } from '../../../electron/contract/shipped-rules.ts';
 
 const scripts = import.meta.glob<string>('../../../resources/rules/tasks/*.tick', {

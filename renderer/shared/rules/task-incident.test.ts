@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { seriesToLines } from '../../../member/base/series/series-points.ts';
+import { seriesToLines } from '../../../electron/contract/series/series-points.ts';
 import { realSeries } from './series-steps.ts';
 import { scriptOf } from './rule-script.ts';
 import { freshRule, withAmount, withField, withKind } from './rule.ts';

@@ -2,20 +2,20 @@
  * Finds data that makes any task fire. It starts from a model, which is a series with normal values, and tries changes
  * to it until one reaches an alert. This module has no side effects.
  */
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { errorText } from '../../../member/base/error-text.ts';
-import { utc } from '../../../member/base/time-zone.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { errorText } from '../../../member/base/errors/error-text.ts';
+import { utc } from '../../../member/base/time/time-zone.ts';
 import { definePipeline } from '../../../member/pipeline/define.ts';
 import { AlertNode } from '../../../member/pipeline/nodes/alert/alert.ts';
 import { StatsNode } from '../../../member/pipeline/nodes/stats.ts';
 import { isRead, readBy } from '../../../member/pipeline/task-data.ts';
-import { prepareScript } from '../../../member/authoring/backtest/script-run.ts';
-import { callsAny, pathTo } from '../../../member/authoring/drill/alert-path.ts';
-import { findIncident, ticksForSigma } from '../../../member/authoring/drill/drill.ts';
-import { madeUp, proposeIncidents, type Incident } from '../../../member/authoring/drill/incidents.ts';
-import { drillBudget, Player } from '../../../member/authoring/drill/player.ts';
-import type { RealField, RealSeries } from '../../../member/authoring/drill/real-series.ts';
-import { nodeDelaySeconds } from '../../../member/authoring/drill/timing.ts';
+import { prepareScript } from '../../../electron/authoring/backtest/script-run.ts';
+import { callsAny, pathTo } from '../../../electron/authoring/drill/alert-path.ts';
+import { findIncident, ticksForSigma } from '../../../electron/authoring/drill/drill.ts';
+import { madeUp, proposeIncidents, type Incident } from '../../../electron/authoring/drill/incidents.ts';
+import { drillBudget, Player } from '../../../electron/authoring/drill/player.ts';
+import type { RealField, RealSeries } from '../../../electron/authoring/drill/real-series.ts';
+import { nodeDelaySeconds } from '../../../electron/authoring/drill/timing.ts';
 import type { Dbrp, ListedTask } from '../api/tasks.ts';
 import { varsOf } from '../tickscript/script-vars.ts';
 import { proposeModels, type CompiledTask } from './incident-models.ts';

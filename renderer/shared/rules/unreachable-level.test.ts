@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { withFittingInterval, freshRule, type Limit, type Rule } from './rule.ts';
-import { findProblems } from '../../../member/authoring/check/check-script.ts';
+import { findProblems } from '../../../electron/authoring/check/check-script.ts';
 import { ruleOf, scriptOf } from './rule-script.ts';
 import { oppositeLevels, unreachableLevel } from './unreachable-level.ts';
 

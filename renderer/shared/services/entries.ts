@@ -1,11 +1,11 @@
 /** The services in a member's answer to `GET /config`, and their values as the texts of a form. */
 import { getConfig } from '../../../member/api/routes/config.ts';
-import type { Field, Fields } from '../../../member/base/config-fields.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { isObject } from '../../../member/base/shape.ts';
-import { parseJson } from '../../../member/base/text-checks.ts';
-import type { WireValue } from '../../../member/base/wire-value.ts';
-import { redacted } from '../../../member/base/find-secrets.ts';
+import type { Field, Fields } from '../../../member/base/config/config-fields.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
+import { parseJson } from '../../../member/base/files/text-checks.ts';
+import type { WireValue } from '../../../member/base/values/wire-value.ts';
+import { redacted } from '../../../member/base/secrets/find-secrets.ts';
 import { fillHidden, hideIn } from '../../../member/config/overrides/hidden-options.ts';
 import { isSectionName, sections, type SectionName } from '../../../member/config/schema.ts';
 import { checkValue, readValue } from '../../../member/config/value.ts';

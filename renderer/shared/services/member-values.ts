@@ -1,11 +1,11 @@
 /** Lays the members' configurations side by side. This module has no side effects. */
 import { withVerb } from '../../../electron/contract/verdict/problem.ts';
 import type { EffectiveConfig } from '../../../member/api/effective-config.ts';
-import type { Field } from '../../../member/base/config-fields.ts';
-import { formatGoDuration } from '../../../member/base/duration.ts';
-import { grouped } from '../../../member/base/grouped.ts';
-import { maskedText } from '../../../member/base/find-secrets.ts';
-import { isMeantToDiffer, isPerMemberOption } from '../../../member/base/placement.ts';
+import type { Field } from '../../../member/base/config/config-fields.ts';
+import { formatGoDuration } from '../../../member/base/time/duration.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
+import { maskedText } from '../../../member/base/secrets/find-secrets.ts';
+import { isMeantToDiffer, isPerMemberOption } from '../../../member/base/cluster/placement.ts';
 import { tomlValue } from '../../../member/config/print.ts';
 import { optionAt, sections, type OptionPlace, type SectionName } from '../../../member/config/schema.ts';
 import { readValue } from '../../../member/config/value.ts';

@@ -1,6 +1,6 @@
 /** The input for one option of a service, with the reference's help. */
 import type { ReactElement } from 'react';
-import type { Field } from '../../../member/base/config-fields.ts';
+import type { Field } from '../../../member/base/config/config-fields.ts';
 import { CheckField, LongTextField, TextField } from '../../ui/fields.tsx';
 import { Marked } from '../../ui/marked.tsx';
 import { masked, tableOf, textOf, valueOf } from './entries.ts';

@@ -4,8 +4,8 @@ import { saveReaches, type EffectiveConfig } from '../../../member/api/effective
 import { getEffectiveConfig, testService } from '../../../member/api/routes/config.ts';
 import type { ChangeRequest, ResponseTo } from '../../../member/api/routes/route.ts';
 import { testHandler } from '../../../member/api/routes/topics.ts';
-import { ownOf } from '../../../member/base/own-members.ts';
-import { err, type Result } from '../../../member/base/result.ts';
+import { ownOf } from '../../../member/base/values/own-members.ts';
+import { err, type Result } from '../../../member/base/errors/result.ts';
 import { sections } from '../../../member/config/schema.ts';
 import type { ApiChange, MemberApi } from '../api/member-api.ts';
 import { postCommand } from '../../state/selectors/commands.ts';

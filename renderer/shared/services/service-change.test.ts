@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { err, ok } from '../../../member/base/result.ts';
+import { err, ok } from '../../../member/base/errors/result.ts';
 import { fieldsOf, masked, textOf, valueOf } from './entries.ts';
 import { sendChanges, sendTest } from './service-calls.ts';
 import { requestFor, withoutIntended } from './service-change.ts';

@@ -1,12 +1,12 @@
 /** A change to one service, and the request that makes it on a given member. Has no side effects. */
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { updateConfigElement, updateConfigSection } from '../../../member/api/routes/config.ts';
-import { maskedText } from '../../../member/base/find-secrets.ts';
-import { hideSecrets, possibleKeysIn } from '../../../member/base/hide-secrets.ts';
-import { isMeantToDiffer, isPerMemberOption } from '../../../member/base/placement.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { isSecret } from '../../../member/base/secret.ts';
-import { isObject } from '../../../member/base/shape.ts';
+import { maskedText } from '../../../member/base/secrets/find-secrets.ts';
+import { hideSecrets, possibleKeysIn } from '../../../member/base/secrets/hide-secrets.ts';
+import { isMeantToDiffer, isPerMemberOption } from '../../../member/base/cluster/placement.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { isSecret } from '../../../member/base/secrets/secret.ts';
+import { isObject } from '../../../member/base/values/shape.ts';
 import { sections } from '../../../member/config/schema.ts';
 import type { ApiChange } from '../api/member-api.ts';
 import { postCommand } from '../../state/selectors/commands.ts';

@@ -1,7 +1,7 @@
 /** Keeps what the user enters for a handler's service, such as Slack's address, until the form's one Save sends it. */
 import { useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { chosenEntry } from '../../../member/handlers/assumed-services.ts';
 import { listed } from '../../state/selectors/words.ts';
 import { useMemberApi } from '../api/member-api.ts';

@@ -2,7 +2,7 @@
 import type { Language } from '@codemirror/language';
 import type { ReactElement } from 'react';
 import type { RuleHandler, TaskContent } from '../../../electron/contract/rule-change.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { formatDuration } from '../../../member/tick/text/duration.ts';
 import { textDiff, TextDiffView } from '../../ui/text-diff.tsx';
 import { useStable } from '../../ui/use-stable.ts';

@@ -6,7 +6,7 @@ import { sampleTemplateTasks } from '../../../electron/contract/template-sample.
 import { sampleChecks, type TrialSample } from '../../../electron/contract/trial-checks.ts';
 import { getTask, getTemplate, listTasks } from '../../../member/api/routes/tasks.ts';
 import type { TrialJob } from '../../../member/api/trial.ts';
-import { ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { memberApi, type MemberApi } from '../api/member-api.ts';
 import type { TaskContent } from '../api/tasks.ts';
 import { versionOf } from '../rule-view/use-view.ts';

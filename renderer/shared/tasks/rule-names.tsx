@@ -1,7 +1,7 @@
 /** Shows the rules that Chronograf has made by their names, wherever a text has their IDs. */
 import { useCallback, useMemo, type ReactElement } from 'react';
-import type { Result } from '../../../member/base/result.ts';
-import { mentionsRule, withRuleNames, namedTask, resolveTaskName } from '../../../member/base/rule-name.ts';
+import type { Result } from '../../../member/base/errors/result.ts';
+import { mentionsRule, withRuleNames, namedTask, resolveTaskName } from '../../../member/base/rules/rule-name.ts';
 import { withShownNames } from '../../state/selectors/short-names.ts';
 import { useCatalogs } from '../api/catalog.ts';
 import { useAnswering } from '../api/use-live.ts';

@@ -1,7 +1,7 @@
 /** What a task's script says about it, from its outline. */
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import { hasHiddenParts } from '../../../member/api/hidden.ts';
-import { ruleNameOf } from '../../../member/base/rule-name.ts';
+import { ruleNameOf } from '../../../member/base/rules/rule-name.ts';
 import { alertsIn, topicsIn, type Outline } from '../../../member/health/routes/outline.ts';
 import { outlineOfTask } from '../../../member/tasks/outline-task.ts';
 import type { ListedTask } from '../api/tasks.ts';

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { getSharedTasks } from '../../../member/api/routes/cluster.ts';
 import { type SharedTasksView } from '../../../member/api/shared-tasks.ts';
-import { ok } from '../../../member/base/result.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { useCatalogs } from '../api/catalog.ts';
 import { useAnswering } from '../api/use-live.ts';
 import { SharedSource, useValues } from '../api/use-source.ts';

@@ -1,6 +1,6 @@
 /** Finds secrets in configurations and definitions, so that the UI can mask them with dots. */
-import { secretsInScript, secretsInText, type SecretSpan } from '../../../member/base/secret-spans.ts';
-import { tomlEntries } from '../../../member/base/toml-text.ts';
+import { secretsInScript, secretsInText, type SecretSpan } from '../../../member/base/secrets/secret-spans.ts';
+import { tomlEntries } from '../../../member/base/config/toml-text.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import type { Span } from '../../ui/hidden-text.tsx';
 

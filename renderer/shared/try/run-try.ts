@@ -1,10 +1,10 @@
 /** Runs one script on sample data, and measures how long that takes. The worker calls this, and so do tests. */
-import type { ViewAnswer, ViewQuestion } from '../../../member/base/rule-view.ts';
-import type { PreviewInput } from '../../../member/authoring/preview/input.ts';
-import type { PreviewOutcome } from '../../../member/authoring/preview/outcome.ts';
-import { preview } from '../../../member/authoring/preview/preview.ts';
-import { seeSample, type Sample } from '../../../member/authoring/rule-view/see-sample.ts';
-import type { WireValue } from '../../../member/base/wire-value.ts';
+import type { ViewAnswer, ViewQuestion } from '../../../member/base/rules/rule-view.ts';
+import type { PreviewInput } from '../../../electron/authoring/preview/input.ts';
+import type { PreviewOutcome } from '../../../electron/authoring/preview/outcome.ts';
+import { preview } from '../../../electron/authoring/preview/preview.ts';
+import { seeSample, type Sample } from '../../../electron/authoring/rule-view/see-sample.ts';
+import type { WireValue } from '../../../member/base/values/wire-value.ts';
 import { jsonVars } from '../../../member/tasks/json-vars.ts';
 
 /** Plain data, so that it can be sent to a worker. */

@@ -1,8 +1,8 @@
 import { FlaskConical } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { shellWord } from '../../../electron/contract/shell-word.ts';
-import type { Result } from '../../../member/base/result.ts';
-import type { NewTest } from '../../../member/authoring/script-tests/new-test.ts';
+import type { Result } from '../../../member/base/errors/result.ts';
+import type { NewTest } from '../../../electron/authoring/script-tests/new-test.ts';
 import { counted } from '../../state/selectors/words.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/fields.tsx';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import type { RequestInput } from '../../../electron/contract/requests.ts';
 import { FakeHost } from '../../testing/fake-host.ts';
 import { WorkerStandIn } from '../../testing/worker-stand-in.ts';

@@ -1,8 +1,8 @@
 /** *Save as test*: saves some data, and the alerts that a script raises for it, as files beside the script or in the lab's folder. */
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import { newTestFiles, type NewTest } from '../../../member/authoring/script-tests/new-test.ts';
-import { provenAlerts, testLimits } from '../../../member/authoring/script-tests/run-test.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { newTestFiles, type NewTest } from '../../../electron/authoring/script-tests/new-test.ts';
+import { provenAlerts, testLimits } from '../../../electron/authoring/script-tests/run-test.ts';
 import { tryScript } from './try-script.ts';
 
 /**

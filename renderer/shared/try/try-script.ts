@@ -2,7 +2,7 @@
  * Runs scripts in a worker, one at a time. Nothing is sent, and no task is created. An unresponsive worker is
  * terminated, and the next script gets a new one.
  */
-import type { ViewAnswer } from '../../../member/base/rule-view.ts';
+import type { ViewAnswer } from '../../../member/base/rules/rule-view.ts';
 import type { SeeInput, Tried, TryInput } from './run-try.ts';
 
 /** A run normally stops at its own, shorter time limit. This timeout is reached only if a node never returns. */

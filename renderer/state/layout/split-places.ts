@@ -3,7 +3,7 @@
  * rings says which members keep running and which members they consider dead. In a cluster of three, the rings stay as
  * close as possible to their usual positions.
  */
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import type { Area, Frame, Layout, Point, Spot } from './map-geometry.ts';
 
 export interface Group {

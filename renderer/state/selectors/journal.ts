@@ -11,8 +11,8 @@ import { nameOf } from './names.ts';
 import { readNumber, readText, readTexts } from '../observation-fields.ts';
 import { shortEvent } from './topics.ts';
 import { capital, duration, listed, numberOf } from './words.ts';
-import { otherAlertText } from '../../../member/base/other-alert.ts';
-import { ownOf } from '../../../member/base/own-members.ts';
+import { otherAlertText } from '../../../member/base/alerts/other-alert.ts';
+import { ownOf } from '../../../member/base/values/own-members.ts';
 import { dropReasonText } from './retries.ts';
 
 export interface JournalLine {

@@ -2,7 +2,7 @@
 import type { HostState, LabMember } from '../../../electron/contract/state.ts';
 import type { RootProblem } from '../../../electron/contract/verdict/folding.ts';
 import { tasksOf, type Problem } from '../../../electron/contract/verdict/problem.ts';
-import { grouped } from '../../../member/base/grouped.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import { counted, figure } from './words.ts';
 
 /** A member names no more subjects than this in one warning. */

@@ -1,6 +1,6 @@
 /** Which release each member runs. */
 import type { LabMember } from '../../../electron/contract/state.ts';
-import { ownOf } from '../../../member/base/own-members.ts';
+import { ownOf } from '../../../member/base/values/own-members.ts';
 
 /** The others speak for a member that doesn't answer. Null if none of those that answer knows. */
 export function releaseOf(members: readonly LabMember[], name: string): string | null {

@@ -1,6 +1,6 @@
 import type { AlertRecord, HostState, TopicOwners } from '../../../electron/contract/state.ts';
 import { stirTopic } from '../../../electron/contract/stir.ts';
-import { taskOfTopic } from '../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { nameOf } from './names.ts';
 
 /** Member name → rank, for one topic. */

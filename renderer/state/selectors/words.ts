@@ -2,7 +2,7 @@
  * How the UI formats numbers and times: durations with at most two units, clock times in the user's chosen time zone, a
  * true minus sign, and a thin space as the thousands separator.
  */
-import { ageText, preciseText } from '../../../member/base/duration.ts';
+import { ageText, preciseText } from '../../../member/base/time/duration.ts';
 
 const thin = '\u2009';
 
@@ -177,7 +177,7 @@ export function timesWord(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : `${inWords(count)} times`;
 }
 
-export { listed } from '../../../member/base/few-names.ts';
+export { listed } from '../../../member/base/text/few-names.ts';
 
 export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);

@@ -10,7 +10,7 @@ import { highlightSelectionMatches, searchKeymap } from '@codemirror/search';
 import { Compartment, EditorState, type Extension } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers, placeholder } from '@codemirror/view';
 import { useEffect, useRef, type ReactElement, type Ref } from 'react';
-import { present } from '../../../member/base/assert.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { classes } from '../class-names.ts';
 import { editorTheme } from './editor-theme.ts';
 import { lineMarks, setMarkedLines } from './line-marks.ts';

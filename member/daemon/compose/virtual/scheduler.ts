@@ -1,4 +1,4 @@
-import { assert } from '../../../base/assert.ts';
+import { assert } from '../../../base/errors/assert.ts';
 
 /**
  * Maximum number of events at the same instant. Exceeding it means that some code is rescheduling itself in an infinite

@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { until } from '../../../shell/testing/until.ts';
+import { until } from '../../../io/testing/until.ts';
 import { memberFolder, startMember, type MemberFolder, type MemberProcess } from '../member-process.ts';
 import type { HostileCase, HostileRequest } from './hostile-case.ts';
 

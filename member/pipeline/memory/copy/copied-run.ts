@@ -2,7 +2,7 @@
  * The parts of a running task that `give-copy.ts` and `take-copy.ts` work on (rule D49). `run-copy.ts` puts them
  * together. Times are of the member's monotonic clock.
  */
-import type { Millis } from '../../../base/deadline.ts';
+import type { Millis } from '../../../base/time/deadline.ts';
 import type { GroupTable } from '../../engine/groups.ts';
 import type { Machine } from '../../engine/machine.ts';
 import type { Clock } from '../../environment.ts';

@@ -7,7 +7,7 @@
  */
 import { watchedGroup, type WatchedGroup } from '../../../alerts/publishing/opinions.ts';
 import { number } from '../../../alerts/wire/field-checks.ts';
-import { integer, list, matching, oneOf, shape, text, type Check } from '../../../base/shape.ts';
+import { integer, list, matching, oneOf, shape, text, type Check } from '../../../base/values/shape.ts';
 import { isValueType, type ValueType } from '../../../tick/lambda/column.ts';
 import { isJsonCell, type JsonCell } from '../../engine/json-cells.ts';
 

@@ -1,6 +1,6 @@
 /** The properties, validation and help that the three autoscale nodes share. */
-import { err, ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
+import { err, ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 import type { LambdaNode } from '../../../tick/syntax/node.ts';
 import type { Machine, MachineContext } from '../../engine/machine.ts';
 import { durationField, intField, lambdaField, textField } from '../../graph/own-field.ts';

@@ -3,7 +3,7 @@
  * that result to a member that has all of it (rule D32). In any doubt, it writes.
  */
 import type { PartialResult, WritesAnswer, WritesQuestion } from '../../../alerts/publishing/opinions.ts';
-import { never, type Millis } from '../../../base/deadline.ts';
+import { never, type Millis } from '../../../base/time/deadline.ts';
 import type { MachineContext } from '../../engine/machine.ts';
 import type { LiveTask } from '../../ports/live-task.ts';
 import type { NodeWarmUp } from '../../engine/node-state.ts';

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { present } from '../../../base/assert.ts';
+import { present } from '../../../base/errors/assert.ts';
 import { LineProtocolParser } from '../../../influx/line-protocol/parse.ts';
 import { FieldValues } from '../../engine/field-values.ts';
 import { noGroups } from '../../engine/rows.ts';

@@ -2,7 +2,7 @@
  * The InfluxQL functions that aggregate all points in a batch. Their results, including tie-breaking, match InfluxDB
  * 1.1, which Kapacitor 1.5.4 uses.
  */
-import { byteOrder } from '../../../base/byte-order.ts';
+import { byteOrder } from '../../../base/go/byte-order.ts';
 import type { Cell, Int, ValueType } from '../../../tick/lambda/column.ts';
 import { addInt, intFromBig, subtractInt } from '../../../tick/lambda/int64.ts';
 import type { FieldValues } from '../../engine/field-values.ts';

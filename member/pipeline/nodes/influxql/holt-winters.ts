@@ -1,4 +1,4 @@
-import { err, ok, type Result } from '../../../base/result.ts';
+import { err, ok, type Result } from '../../../base/errors/result.ts';
 import { timeNs } from '../../../influx/block.ts';
 import { frexp } from '../../../tick/lambda/functions/special.ts';
 import type { FieldValues } from '../../engine/field-values.ts';

@@ -1,6 +1,6 @@
 /** Parses the fields of a cron expression as 1.5.4 does. The result is the set of values that each field matches. */
-import { err, ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
+import { err, ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 
 export interface CronField {
   readonly values: ReadonlySet<number>;

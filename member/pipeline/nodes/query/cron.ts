@@ -2,8 +2,8 @@
  * Cron expressions, parsed as in Kapacitor 1.5.4. Times are in the given time zone, which defaults to the member's time
  * zone.
  */
-import { err, ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
+import { err, ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 import { fieldKinds, readField } from './cron-fields.ts';
 import type { CronField, FieldKind } from './cron-fields.ts';
 

@@ -1,6 +1,6 @@
 /** The queries that a batch task would have run in a time range, for recordings and replays. */
-import { err, ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
+import { err, ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 import type { PlanOptions, QueryPlan, QueryRange } from './query-plan.ts';
 import type { Dbrp } from '../../task-types.ts';
 import type { QuerySettings, ScheduledQueryNode } from './scheduled-query.ts';

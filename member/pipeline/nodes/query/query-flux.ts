@@ -1,4 +1,4 @@
-import { ok, type Result } from '../../../base/result.ts';
+import { ok, type Result } from '../../../base/errors/result.ts';
 import type { ObjectDefinition } from '../../../tick/evaluate/describe.ts';
 import { nodeDefinition } from '../../graph/chain-node.ts';
 import { textField } from '../../graph/own-field.ts';

@@ -2,7 +2,7 @@
  * Says when a query's runs are due. Only the query's machine and its parts call it. Names that end in `Ns` are of the wall
  * clock, since 1970. Those that end in `Ms` are of the monotonic clock, or durations.
  */
-import { never, type Millis } from '../../../base/deadline.ts';
+import { never, type Millis } from '../../../base/time/deadline.ts';
 import { nextTick, truncateNs } from '../../engine/times.ts';
 import type { PipelineEnvironment } from '../../environment.ts';
 import type { Schedule } from './schedule.ts';

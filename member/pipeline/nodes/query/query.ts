@@ -1,4 +1,4 @@
-import type { Result } from '../../../base/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 import type { ObjectDefinition } from '../../../tick/evaluate/describe.ts';
 import type { ScriptValue } from '../../../tick/evaluate/value.ts';
 import { nodeDefinition } from '../../graph/chain-node.ts';

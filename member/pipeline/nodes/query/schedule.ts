@@ -1,6 +1,6 @@
 /** Schedules that decide when a query runs. All times are wall-clock times in nanoseconds since 1970. */
-import { ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
+import { ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 import { roundNs } from '../../engine/times.ts';
 import { CronExpression } from './cron.ts';
 

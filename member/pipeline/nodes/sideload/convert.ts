@@ -1,8 +1,8 @@
-import { parseGoBool } from '../../../base/go-bool.ts';
-import { goQuote } from '../../../base/go-quote.ts';
-import { formatFloatPlain } from '../../../base/plain-float.ts';
-import { err, ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
+import { parseGoBool } from '../../../base/go/go-bool.ts';
+import { goQuote } from '../../../base/go/go-quote.ts';
+import { formatFloatPlain } from '../../../base/go/plain-float.ts';
+import { err, ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 import type { Cell, ValueType } from '../../../tick/lambda/column.ts';
 import { goTypeOfCell } from '../../../tick/lambda/functions/refusal.ts';
 import { intFromBig } from '../../../tick/lambda/int64.ts';

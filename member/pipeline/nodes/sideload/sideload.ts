@@ -1,8 +1,8 @@
 import { compileTemplate, renderTemplate } from '../../../template/template.ts';
 import type { Template } from '../../../template/template.ts';
 import { stringMap } from '../../../template/value.ts';
-import { ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
+import { ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
 import type { ObjectDefinition } from '../../../tick/evaluate/describe.ts';
 import { goTypeOf } from '../../../tick/evaluate/value.ts';

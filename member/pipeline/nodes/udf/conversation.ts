@@ -7,9 +7,9 @@
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import { timeText } from '../../../template/go-time.ts';
 import { GoTime } from '../../../template/value.ts';
-import { earliest, never } from '../../../base/deadline.ts';
-import type { Millis } from '../../../base/deadline.ts';
-import { errorText } from '../../../base/error-text.ts';
+import { earliest, never } from '../../../base/time/deadline.ts';
+import type { Millis } from '../../../base/time/deadline.ts';
+import { errorText } from '../../../base/errors/error-text.ts';
 import { FrameReader } from './frame-reader.ts';
 import type { InitRequest, messageField, UdfInfo } from './messages.ts';
 import { writeInit, writeRequest } from './requests.ts';

@@ -1,5 +1,5 @@
-import { err, ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
+import { err, ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 
 /**
  * The maximum message length. The limit catches a UDF that prints plain text, whose first bytes are misread as a

@@ -1,7 +1,7 @@
 /** Reads messages from a user-defined function. Field numbers follow the documented protocol. */
-import { setOwn } from '../../../base/own-members.ts';
-import { err, ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
+import { setOwn } from '../../../base/values/own-members.ts';
+import { err, ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 import type { Cell, ValueType } from '../../../tick/lambda/column.ts';
 import { intFromBig } from '../../../tick/lambda/int64.ts';
 import { messageField, optionTypes } from './messages.ts';

@@ -3,12 +3,12 @@
  * queue slows down the clients that write points. If the UDF falls too far behind, its task fails, but other tasks are
  * unaffected.
  */
-import { decodeBase64, encodeBase64 } from '../../../base/base64.ts';
-import type { Millis } from '../../../base/deadline.ts';
-import { never } from '../../../base/deadline.ts';
-import { err, ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
-import type { JsonValue } from '../../../base/store.ts';
+import { decodeBase64, encodeBase64 } from '../../../base/bytes/base64.ts';
+import type { Millis } from '../../../base/time/deadline.ts';
+import { never } from '../../../base/time/deadline.ts';
+import { err, ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
+import type { JsonValue } from '../../../base/cores/store.ts';
 import type { Batch } from '../../engine/batch.ts';
 import { Machine } from '../../engine/machine.ts';
 import { allRows } from '../../engine/rows.ts';

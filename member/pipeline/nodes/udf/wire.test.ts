@@ -1,8 +1,8 @@
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { present } from '../../../base/assert.ts';
-import { decodeBase64, encodeBase64 } from '../../../base/base64.ts';
+import { present } from '../../../base/errors/assert.ts';
+import { decodeBase64, encodeBase64 } from '../../../base/bytes/base64.ts';
 import { nanosOf, secondsOf } from '../../../influx/block.ts';
 import { GroupTable } from '../../engine/groups.ts';
 import { RowsBuilder } from '../../engine/rows-builder.ts';

@@ -1,5 +1,5 @@
-import { randomBelow, randomFloat, seededRandom } from '../../../base/random.ts';
-import type { Random } from '../../../base/random.ts';
+import { randomBelow, randomFloat, seededRandom } from '../../../base/cores/random.ts';
+import type { Random } from '../../../base/cores/random.ts';
 
 /** Random choices for one fuzzing case. The seed determines all of them. */
 export class Draw {

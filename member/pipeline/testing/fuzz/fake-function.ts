@@ -2,9 +2,9 @@
  * A fake in-memory user-defined function, connected to one node. It behaves as its fuzzing case specifies, and throws
  * if the member sends something invalid.
  */
-import { assert } from '../../../base/assert.ts';
-import type { Millis } from '../../../base/deadline.ts';
-import { never } from '../../../base/deadline.ts';
+import { assert } from '../../../base/errors/assert.ts';
+import type { Millis } from '../../../base/time/deadline.ts';
+import { never } from '../../../base/time/deadline.ts';
 import { FrameReader } from '../../nodes/udf/frame-reader.ts';
 import type { UdfConnection, UdfReceiver } from '../../ports/udf-port.ts';
 import type { FakeWorld } from '../fake-world.ts';

@@ -1,9 +1,9 @@
 /** All running UDFs in a fuzzing case. This class serves as the pipeline environment's UDF port. */
-import { assert } from '../../../base/assert.ts';
-import type { Millis } from '../../../base/deadline.ts';
-import { earliest, never } from '../../../base/deadline.ts';
-import { err, ok } from '../../../base/result.ts';
-import type { Result } from '../../../base/result.ts';
+import { assert } from '../../../base/errors/assert.ts';
+import type { Millis } from '../../../base/time/deadline.ts';
+import { earliest, never } from '../../../base/time/deadline.ts';
+import { err, ok } from '../../../base/errors/result.ts';
+import type { Result } from '../../../base/errors/result.ts';
 import type { UdfConnection, UdfPort, UdfReceiver } from '../../ports/udf-port.ts';
 import type { PipelineEnvironment } from '../../environment.ts';
 import type { RunStats } from '../../run.ts';

@@ -2,7 +2,7 @@
  * The user-defined functions (UDFs) in a fuzzing case, as plain JSON: their input and output types, their options, and
  * how they deviate from the default behaviour.
  */
-import type { Millis } from '../../../base/deadline.ts';
+import type { Millis } from '../../../base/time/deadline.ts';
 import type { UdfInfo, UdfOptionType } from '../../nodes/udf/messages.ts';
 import type { Draw } from './draw.ts';
 import { randomChanges } from './fuzz-change.ts';

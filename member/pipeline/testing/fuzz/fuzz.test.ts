@@ -1,6 +1,6 @@
 /** A quick fuzzing run for the test suite. The full run, `npm run fuzz`, takes minutes. */
 import { expect, test } from 'vitest';
-import { present } from '../../../base/assert.ts';
+import { present } from '../../../base/errors/assert.ts';
 import { randomCase, smallerCases } from './fuzz-case.ts';
 import type { FuzzCase } from './fuzz-case.ts';
 import { moments } from './fuzz-function.ts';

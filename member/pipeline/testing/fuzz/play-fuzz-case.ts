@@ -1,7 +1,7 @@
 /** Runs a fuzz test case the way a member runs a task, and throws if anything goes wrong. */
-import { assert } from '../../../base/assert.ts';
-import { earliest, never } from '../../../base/deadline.ts';
-import type { Millis } from '../../../base/deadline.ts';
+import { assert } from '../../../base/errors/assert.ts';
+import { earliest, never } from '../../../base/time/deadline.ts';
+import type { Millis } from '../../../base/time/deadline.ts';
 import type { QueriedBatch } from '../../../influx/queried-batch.ts';
 import { LineProtocolParser } from '../../../influx/line-protocol/parse.ts';
 import { parseScript } from '../../../tick/syntax/parser.ts';

@@ -2,7 +2,7 @@
  * Converts points and batches to text, so that the data in a UDF's messages can be compared with the data on a pipeline
  * edge.
  */
-import { byteOrder } from '../../../base/byte-order.ts';
+import { byteOrder } from '../../../base/go/byte-order.ts';
 import { timeNs } from '../../../influx/block.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
 import { forEachPoint } from '../../engine/batch.ts';

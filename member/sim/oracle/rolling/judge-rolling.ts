@@ -1,5 +1,5 @@
 /** While one member is warm, a cluster that restarts must tell exactly what an undisturbed member tells (rule D49). */
-import { grouped } from '../../../base/grouped.ts';
+import { grouped } from '../../../base/values/grouped.ts';
 import type { TaskCluster } from '../../task-cluster.ts';
 import type { TaskRunReport } from '../../task-run.ts';
 import { playRolling } from './play-rolling.ts';

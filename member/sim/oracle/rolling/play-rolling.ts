@@ -1,5 +1,5 @@
 /** Plays a rolling restart on a cluster, and gives the same data and edits to an undisturbed standalone member. */
-import { ownVersion } from '../../../base/cluster-version.ts';
+import { ownVersion } from '../../../base/cluster/cluster-version.ts';
 import { TaskCluster } from '../../task-cluster.ts';
 import {
   firstStop,

@@ -1,8 +1,8 @@
 /** `bool()`, `int()`, `float()`, `string()`, `duration()` and `humanBytes()`: Go's conversions and error messages. */
-import { parseGoBool } from '../../../base/go-bool.ts';
+import { parseGoBool } from '../../../base/go/go-bool.ts';
 import { formatDuration, parseDuration } from '../../text/duration.ts';
 import { formatFloatShort, parseFloat64 } from '../../text/number.ts';
-import { goQuote } from '../../../base/go-quote.ts';
+import { goQuote } from '../../../base/go/go-quote.ts';
 import type { Int } from '../column.ts';
 import { intFromBig, intFromFloat } from '../int64.ts';
 import type { KernelContext } from '../kernel.ts';

@@ -1,5 +1,5 @@
 /** Editor help for each function available in lambda expressions. */
-import type { HelpTable } from '../../../base/help.ts';
+import type { HelpTable } from '../../../base/rules/help.ts';
 
 const maths: HelpTable = {
   abs: ['The absolute value.', 'abs("change")'],

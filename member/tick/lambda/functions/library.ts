@@ -1,7 +1,7 @@
 /** Kapacitor's function library: names, signatures, implementations, and errors for invalid arguments. */
-import { formatFloatPlain } from '../../../base/plain-float.ts';
+import { formatFloatPlain } from '../../../base/go/plain-float.ts';
 import type { Pattern } from '../../text/pattern.ts';
-import { utf8Length } from '../../../base/utf8.ts';
+import { utf8Length } from '../../../base/bytes/utf8.ts';
 import type { Cell, Int, ValueType } from '../column.ts';
 import { intFromFloat, multiplyInt, secondsOf } from '../int64.ts';
 import { kernel } from '../kernel.ts';

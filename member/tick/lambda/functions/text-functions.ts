@@ -1,6 +1,6 @@
 /** String functions on UTF-8, as in Go: indices and lengths count bytes. */
-import { countText, countTextOf, spend } from '../../../base/work.ts';
-import { utf8Length } from '../../../base/utf8.ts';
+import { countText, countTextOf, spend } from '../../../base/cores/work.ts';
+import { utf8Length } from '../../../base/bytes/utf8.ts';
 import { decodeUtf8, encodeUtf8, isAscii } from '../../text/utf8.ts';
 import type { Int } from '../column.ts';
 import type { KernelContext } from '../kernel.ts';

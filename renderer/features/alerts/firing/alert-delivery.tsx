@@ -2,7 +2,7 @@
 import { Send, Snowflake } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { deliveryState, type Firing } from '../../../../member/api/firing-account.ts';
-import { forwardingKinds } from '../../../../member/base/history-words.ts';
+import { forwardingKinds } from '../../../../member/base/alerts/history-words.ts';
 import { firingLists } from '../../../shared/alerts/use-firing.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useLives } from '../../../shared/api/use-source.ts';

@@ -1,8 +1,8 @@
 import { ArrowUp, ChevronDown, ChevronRight, SquareCheck } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import { mentionsRule } from '../../../../member/base/rule-name.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { mentionsRule } from '../../../../member/base/rules/rule-name.ts';
+import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import type { UnreadTopic } from '../../../shared/alerts/firing.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { useReadFirst } from '../../../shared/alerts/use-firing.ts';

@@ -1,6 +1,6 @@
 /** Groups the firing alerts. This module has no side effects. */
 import { severity, type Firing, type FiringFilter } from '../../../../member/api/firing-account.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import type { UnreadTopic } from '../../../shared/alerts/firing.ts';
 
 /** `task`, `topic`, `none`, or `tag:` and a tag's name. */

@@ -11,7 +11,7 @@ import {
   type FiringFilter,
   type FiringLevel,
 } from '../../../../member/api/firing-account.ts';
-import { isFromChronograf, mentionsRule } from '../../../../member/base/rule-name.ts';
+import { isFromChronograf, mentionsRule } from '../../../../member/base/rules/rule-name.ts';
 import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { firingLists, useAlertViewCounts, useFiring, type ClusterFiring } from '../../../shared/alerts/use-firing.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';

@@ -3,8 +3,8 @@ import { standingResults } from '../../../../member/alerts/history/handler-stand
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import type { HandlerResult } from '../../../../member/api/history.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
-import type { HistoryOutcome } from '../../../../member/base/history-words.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
+import type { HistoryOutcome } from '../../../../member/base/alerts/history-words.ts';
 import { coarseAge, timesWord } from '../../../state/selectors/words.ts';
 import { hasGivenUp, resultWords } from '../history/entry-words.ts';
 import { isCurrent, type Change } from './level-spans.ts';

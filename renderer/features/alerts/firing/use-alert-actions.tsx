@@ -7,8 +7,8 @@ import { isWorthAcknowledging, outlookText, willSend } from '../../../../member/
 import * as alertRoutes from '../../../../member/api/routes/alerts.ts';
 import { clearEvent } from '../../../../member/api/routes/topics.ts';
 import { type GroupOutlook } from '../../../../member/api/silences.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
+import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
 import { useHandlers } from '../../../shared/api/topics.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';

@@ -3,7 +3,7 @@ import { Filter, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { actText, remarksOn } from '../../../../member/api/history-text.ts';
 import type { HistoryAct, HistoryChange, HistoryPage } from '../../../../member/api/history.ts';
-import { lengthText } from '../../../../member/base/duration.ts';
+import { lengthText } from '../../../../member/base/time/duration.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useHasOriginalApi, useIsLab, useIsPast } from '../../../shared/app/lab-context.tsx';
 import { openTask } from '../../../shared/app/session.ts';

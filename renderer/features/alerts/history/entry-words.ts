@@ -7,13 +7,13 @@ import { lastResults } from '../../../../member/alerts/model/notes.ts';
 import { tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import { remarksOn, resultText } from '../../../../member/api/history-text.ts';
 import type { HandlerResult, HistoryAct, HistoryChange, HistoryEntry } from '../../../../member/api/history.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import {
   forwardingKinds,
   historyOutcomes,
   unconfirmedKinds,
   type HistoryOutcome,
-} from '../../../../member/base/history-words.ts';
+} from '../../../../member/base/alerts/history-words.ts';
 import { capital, counted, dayAndTime, duration } from '../../../state/selectors/words.ts';
 
 const bad = 'font-[550] text-dead';

@@ -3,8 +3,8 @@ import type { LevelName } from '../../../../electron/contract/state.ts';
 import { compileMatch, type Matched } from '../../../../member/alerts/matchers/matching.ts';
 import { readTagTerms } from '../../../../member/alerts/matchers/tag-terms.ts';
 import type { QueryParameters } from '../../../../member/api/routes/route.ts';
-import type { HistoryOutcome } from '../../../../member/base/history-words.ts';
-import { err, ok, type Result } from '../../../../member/base/result.ts';
+import type { HistoryOutcome } from '../../../../member/base/alerts/history-words.ts';
+import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
 
 export interface HistoryFilter {
   /** Tags like `host=db-01`, and parts of an alert's ID. */

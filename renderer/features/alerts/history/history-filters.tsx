@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { historyOutcomes } from '../../../../member/base/history-words.ts';
+import { historyOutcomes } from '../../../../member/base/alerts/history-words.ts';
 import { Choice } from '../../../shared/screen/list-parts.tsx';
 import { fieldTime, readFieldTime, zone } from '../../../state/selectors/words.ts';
 import { wallNow } from '../../../ui/clock.ts';

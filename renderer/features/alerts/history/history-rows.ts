@@ -2,7 +2,7 @@
 import { startOf } from '../../../../electron/contract/alert-times.ts';
 import type { AlertRecord } from '../../../../electron/contract/state.ts';
 import type { HistoryChange, HistoryEntry } from '../../../../member/api/history.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import type { SeenLevel } from '../../../shared/alerts/seen-levels.ts';
 
 /** It has the members' entry, the event's way through the members as the window saw it, or both. */

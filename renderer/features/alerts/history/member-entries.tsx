@@ -2,7 +2,7 @@
 import { useMemo, useState, type ReactElement, type ReactNode } from 'react';
 import { type HistoryPage } from '../../../../member/api/history.ts';
 import { getHistory } from '../../../../member/api/routes/alerts.ts';
-import { historyPageSize } from '../../../../member/base/history-words.ts';
+import { historyPageSize } from '../../../../member/base/alerts/history-words.ts';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { counted } from '../../../state/selectors/words.ts';

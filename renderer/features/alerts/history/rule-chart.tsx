@@ -3,7 +3,7 @@ import { History, List } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import { ruleName } from '../../../../member/api/history-summary-text.ts';
 import type { RuleSummary } from '../../../../member/api/history-summary.ts';
-import { lengthText } from '../../../../member/base/duration.ts';
+import { lengthText } from '../../../../member/base/time/duration.ts';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
 import { counted, figure } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';

@@ -22,7 +22,7 @@ import { setHistoryFilter } from './open-history.ts';
 import { OtherClusters } from './other-clusters.tsx';
 import { RuleChart } from './rule-chart.tsx';
 import { useNameOf, useSummary } from './use-history.ts';
-import { isFromChronograf } from '../../../../member/base/rule-name.ts';
+import { isFromChronograf } from '../../../../member/base/rules/rule-name.ts';
 
 interface RuleSummaryProps {
   readonly members: readonly string[];

@@ -1,6 +1,6 @@
 /** Offers to look for a host in a rule's view, when the history has nothing about it. */
 import type { ReactElement } from 'react';
-import { ruleNameOf } from '../../../../member/base/rule-name.ts';
+import { ruleNameOf } from '../../../../member/base/rules/rule-name.ts';
 import { useCatalog } from '../../../shared/api/catalog.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { openGroupInRule } from '../../../shared/rule-view/wanted-group.ts';

@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'react';
 import type { LabBridge } from '../../../../electron/contract/bridge.ts';
 import type { RaisedEvent, RaisedQuestion } from '../../../../electron/contract/raised-alerts.ts';
-import { parseLongDuration } from '../../../../member/base/duration.ts';
-import { err, ok, type Result } from '../../../../member/base/result.ts';
+import { parseLongDuration } from '../../../../member/base/time/duration.ts';
+import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
 import { useLab } from '../../../shared/app/lab-context.tsx';
 import { useSharedInflux } from '../../../shared/backtest/influx-choice.tsx';
 import { wallNow } from '../../../ui/clock.ts';

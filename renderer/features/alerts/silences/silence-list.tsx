@@ -5,7 +5,7 @@ import { compileMatch, type Match } from '../../../../member/alerts/matchers/mat
 import { windowAt, type Window } from '../../../../member/alerts/model/schedule.ts';
 import { tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';

@@ -1,10 +1,10 @@
 /** Turns the form of a silence into a request and a command line. This module has no side effects. */
 import type { Match } from '../../../../member/alerts/matchers/matching.ts';
-import { isZone } from '../../../../member/base/time-zone.ts';
+import { isZone } from '../../../../member/base/time/time-zone.ts';
 import { readTagTerms, tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import type { SilenceRequest, SilenceView } from '../../../../member/api/silences.ts';
-import { parseGoDuration } from '../../../../member/base/duration.ts';
-import { err, ok, type Result } from '../../../../member/base/result.ts';
+import { parseGoDuration } from '../../../../member/base/time/duration.ts';
+import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
 
 export interface SilenceForm {
   readonly topic: string;

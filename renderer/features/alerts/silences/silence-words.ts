@@ -1,7 +1,7 @@
 /** How a silence's times are shown. */
 import { minutesOf, shownEnd, weekDays, type Schedule } from '../../../../member/alerts/model/schedule.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
-import { personText } from '../../../../member/base/history-words.ts';
+import { personText } from '../../../../member/base/alerts/history-words.ts';
 import { age, capital } from '../../../state/selectors/words.ts';
 import { minuteOf } from '../firing/state-words.ts';
 

@@ -1,7 +1,7 @@
 /** The options that only kapacitor.conf sets, as read-only TOML. */
 import { EditorView } from '@codemirror/view';
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import { useInspectorOpen } from '../../../shared/app/use-inspector.ts';
 import { exceptionsOf, type FileOption } from '../../../shared/services/member-values.ts';
 import { SwitchButton } from '../../../ui/button.tsx';

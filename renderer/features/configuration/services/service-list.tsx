@@ -1,7 +1,7 @@
 /** The list beside a connection's configuration: its services, and the sections of its file. */
 import { ChevronRight, Database, Plus, type LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import { handlerIcon } from '../../../shared/icons/handler-icons.ts';
 import { differs, kindOfSection, type FileOption, type Service } from '../../../shared/services/member-values.ts';
 import { Icon } from '../../../ui/icon.tsx';

@@ -2,7 +2,7 @@
 import { Ellipsis, Lock, Send, Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { LabMember } from '../../../../electron/contract/state.ts';
-import { ok } from '../../../../member/base/result.ts';
+import { ok } from '../../../../member/base/errors/result.ts';
 import { sections } from '../../../../member/config/schema.ts';
 import { useCanChange } from '../../../shared/app/lab-context.tsx';
 import { openClusterMenu, useSession } from '../../../shared/app/session.ts';

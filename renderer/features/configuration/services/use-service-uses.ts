@@ -1,8 +1,8 @@
 /** Finds the handlers and rules that send through each service, and how their deliveries are going. */
 import { useMemo } from 'react';
 import type { Problem } from '../../../../electron/contract/verdict/problem.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
+import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import { sections } from '../../../../member/config/schema.ts';
 import { usedEntry } from '../../../../member/handlers/assumed-services.ts';
 import { destinationOf, routesOf, type Wiring } from '../../../../member/handlers/routes/routes.ts';

@@ -1,7 +1,7 @@
 /** What would stop if a service did. */
 import { ChevronRight, Database, FileCode2, Split, type LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import { isAlertService } from '../../../../member/config/schema.ts';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { openSearch, openTask, openTopic } from '../../../shared/app/session.ts';

@@ -2,7 +2,7 @@
  * Predicts how a cluster behaves with the given settings. The constants were fitted to measurements on clusters of 3, 5
  * and 8 members.
  */
-import { parseGoDuration } from '../../../../member/base/duration.ts';
+import { parseGoDuration } from '../../../../member/base/time/duration.ts';
 import type { Measurement } from '../../../../electron/contract/configuration.ts';
 
 export interface ClusterSettings {

@@ -6,7 +6,7 @@ import { FilePen, Play } from 'lucide-react';
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
 import type { Measurement } from '../../../../electron/contract/configuration.ts';
 import { measureCommand } from '../../../../electron/contract/config-command.ts';
-import { withTomlChange, type TomlChange } from '../../../../member/base/toml-text.ts';
+import { withTomlChange, type TomlChange } from '../../../../member/base/config/toml-text.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { configFile, useConfigs } from '../use-configs.ts';
 import { changeDraft } from '../../../shared/app/drafts.ts';

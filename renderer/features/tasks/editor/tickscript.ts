@@ -2,7 +2,7 @@
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
 import { hoverTooltip, type EditorView, type Tooltip } from '@codemirror/view';
-import { findProblems } from '../../../../member/authoring/check/check-script.ts';
+import { findProblems } from '../../../../electron/authoring/check/check-script.ts';
 import type { CheckOptions } from '../../../../member/pipeline/check/finding.ts';
 import type { DataNames } from '../../../../member/pipeline/editing/data-names.ts';
 import { formatScript as formatted } from '../../../../member/pipeline/editing/format-script.ts';

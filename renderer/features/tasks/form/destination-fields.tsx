@@ -2,7 +2,7 @@
 import { BellOff, Lock, Split } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { handlerIdOf, isSameReceiver } from '../../../../electron/contract/rule-handler.ts';
-import type { JsonValue } from '../../../../member/base/store.ts';
+import type { JsonValue } from '../../../../member/base/cores/store.ts';
 import { listOf } from '../../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../../member/handlers/registry.ts';
 import { useHasService } from '../../../shared/api/known-services.ts';

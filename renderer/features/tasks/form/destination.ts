@@ -4,8 +4,8 @@
  */
 import { handlerIdOf, handlerPrefix, isFormerHandler, matchFor } from '../../../../electron/contract/rule-handler.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
-import { isSecret } from '../../../../member/base/secret.ts';
-import { isObject } from '../../../../member/base/shape.ts';
+import { isSecret } from '../../../../member/base/secrets/secret.ts';
+import { isObject } from '../../../../member/base/values/shape.ts';
 import { isStorableOption, type Destination } from '../../../shared/rules/new-task.ts';
 
 export interface DestinationField {

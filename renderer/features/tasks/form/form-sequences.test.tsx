@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render } from '@testing-library/react';
 import fc from 'fast-check';
 import { useState } from 'react';
 import { expect, test } from 'vitest';
-import { preview } from '../../../../member/authoring/preview/preview.ts';
+import { preview } from '../../../../electron/authoring/preview/preview.ts';
 import { ruleOf, scriptOf } from '../../../shared/rules/rule-script.ts';
 import { freshRule, missingIn, withField } from '../../../shared/rules/rule.ts';
 import { ConditionFields } from './condition-fields.tsx';

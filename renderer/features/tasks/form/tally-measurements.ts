@@ -1,5 +1,5 @@
 /** Discovers the measurements, fields and tags in the data, so that a form can offer them. */
-import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
+import type { PreviewWrite } from '../../../../electron/authoring/preview/input.ts';
 import { hasValue, type Block } from '../../../../member/influx/block.ts';
 import { LineProtocolParser } from '../../../../member/influx/line-protocol/parse.ts';
 import type { KnownMeasurement } from './measurements.ts';

@@ -1,7 +1,7 @@
 /** Converts template variable values between form field text and the members' API format. */
-import { formatFloatPlain } from '../../../../member/base/plain-float.ts';
+import { formatFloatPlain } from '../../../../member/base/go/plain-float.ts';
 import { z } from 'zod';
-import { err, ok, type Result } from '../../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
 import { parseLambda, parseScript } from '../../../../member/tick/syntax/parser.ts';
 import { formatDuration, parseDuration } from '../../../../member/tick/text/duration.ts';
 import { checkPattern } from '../../../../member/tick/text/pattern.ts';

@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import { listTopics } from '../../../../member/api/routes/topics.ts';
-import { err, ok, type Result } from '../../../../member/base/result.ts';
+import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
 import { readCatalog } from '../../../shared/api/catalog.ts';
 import { useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
 import { plainFailure } from '../../../shared/api/plain-failure.ts';

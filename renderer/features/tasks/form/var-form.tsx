@@ -1,7 +1,7 @@
 /** The form of a script's vars. Those that conditions, windows, sources, messages and topics use come first. */
 import { Eye, EyeOff } from 'lucide-react';
 import { useId, useMemo, useState, type ReactElement, type ReactNode } from 'react';
-import { ownOf } from '../../../../member/base/own-members.ts';
+import { ownOf } from '../../../../member/base/values/own-members.ts';
 import { secretsIn } from '../../../shared/text/secrets.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';

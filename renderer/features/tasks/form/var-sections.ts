@@ -1,5 +1,5 @@
 /** Finds out what a script uses each of its vars for. This module has no side effects. */
-import type { Threshold } from '../../../../member/base/rule-view.ts';
+import type { Threshold } from '../../../../member/base/rules/rule-view.ts';
 import { partsOf } from '../../../../member/pipeline/graph/node-lambdas.ts';
 import type { Node, StatementNode } from '../../../../member/tick/syntax/node.ts';
 import { parseScript } from '../../../../member/tick/syntax/parser.ts';

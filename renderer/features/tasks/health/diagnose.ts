@@ -3,9 +3,9 @@
  * about the task's definition. This module has no side effects.
  */
 import type { TaskFindings } from '../../../../member/api/task-health.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
-import { ownOf } from '../../../../member/base/own-members.ts';
-import { sharingOption } from '../../../../member/base/script-topic.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
+import { ownOf } from '../../../../member/base/values/own-members.ts';
+import { sharingOption } from '../../../../member/base/rules/script-topic.ts';
 import { causes } from '../../../../member/health/tasks/causes.ts';
 import { isTroubled } from '../../../../member/health/tasks/task-report.ts';
 import type { TaskFacts } from '../../../shared/tasks/task-facts.ts';

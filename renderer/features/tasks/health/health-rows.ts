@@ -2,9 +2,9 @@
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { undoesEdits, type LoadedDefinition } from '../../../../member/api/loaded.ts';
 import type { ReportedReceiver } from '../../../../member/api/task-health.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
-import { belongsAt } from '../../../../member/base/placement.ts';
-import { isFromChronograf } from '../../../../member/base/rule-name.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
+import { belongsAt } from '../../../../member/base/cluster/placement.ts';
+import { isFromChronograf } from '../../../../member/base/rules/rule-name.ts';
 import type { Catalog } from '../../../shared/api/catalog.ts';
 import type { TaskFigures } from '../../../shared/api/task-figures.ts';
 import type { ListedTask } from '../../../shared/api/tasks.ts';

@@ -6,7 +6,7 @@ import type { Reading } from '../../../../electron/contract/firing.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import { mayHaveHandlers } from '../../../../member/api/odd-entries.ts';
 import { checkHandler, listHandlers } from '../../../../member/api/routes/topics.ts';
-import { ok } from '../../../../member/base/result.ts';
+import { ok } from '../../../../member/base/errors/result.ts';
 import { onChange } from '../../../shared/api/read-again.ts';
 import { SharedSource } from '../../../shared/api/use-source.ts';
 import { listEntries } from '../../../shared/services/entries.ts';

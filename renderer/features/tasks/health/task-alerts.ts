@@ -1,7 +1,7 @@
 /** Finds out which open alerts belong to which task. This module has no side effects. */
 import { strandedBy } from '../../../../electron/contract/stranded.ts';
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import type { TaskRow } from '../task-rows.ts';
 import type { HealthRow } from './health-rows.ts';

@@ -1,7 +1,7 @@
 /** Names the receivers that a task's alerts reach. This module has no side effects. */
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import type { ReportedReceiver } from '../../../../member/api/task-health.ts';
-import { inlineTopicName, taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { inlineTopicName, taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import { textOf } from '../../../../member/handlers/json-parts.ts';
 import { inlineSpecs } from '../../../../member/handlers/routes/inline-specs.ts';
 import { routesOf, type Wiring } from '../../../../member/handlers/routes/routes.ts';

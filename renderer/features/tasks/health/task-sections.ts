@@ -1,6 +1,6 @@
 /** Filters and sorts the tasks, and puts each into one section of the list. This module has no side effects. */
 import { severity } from '../../../../member/api/firing-account.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import { templateKey } from '../../../shared/app/session.ts';
 import type { TemplateRow } from '../task-rows.ts';
 import { needsAttention, rankOf } from './diagnosis.ts';

@@ -2,7 +2,7 @@
 import { Check, CircleAlert, CircleHelp, CirclePause, CircleX } from 'lucide-react';
 import { useMemo } from 'react';
 import { severity, type Firing } from '../../../../member/api/firing-account.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import { useFiring } from '../../../shared/alerts/use-firing.ts';
 import { figure, listed } from '../../../state/selectors/words.ts';
 import { alertSubject } from '../life/left-behind.ts';

@@ -4,7 +4,7 @@ import type { Reading } from '../../../../electron/contract/firing.ts';
 import type { LabMember } from '../../../../electron/contract/state.ts';
 import { listTasks } from '../../../../member/api/routes/tasks.ts';
 import type { ReportedReceiver, TaskFindings } from '../../../../member/api/task-health.ts';
-import { ok } from '../../../../member/base/result.ts';
+import { ok } from '../../../../member/base/errors/result.ts';
 import { catalogs } from '../../../shared/api/catalog.ts';
 import { SharedSource, usePicked, useValues } from '../../../shared/api/use-source.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';

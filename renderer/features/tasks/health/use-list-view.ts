@@ -1,7 +1,7 @@
 /** How the user has left the task list of each cluster, so that Back from a task restores it. */
 import { useState } from 'react';
 import type { LabBridge } from '../../../../electron/contract/bridge.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import { useLab } from '../../../shared/app/lab-context.tsx';
 import { useWantedSearch } from '../../../shared/app/session.ts';
 import type { Facet } from '../../../ui/filter.tsx';

@@ -1,6 +1,6 @@
 /** Decides which open alerts an edited task may never end. This module has no side effects. */
 import { lostScriptReceiver, strandedBy, type OpenAlert } from '../../../../electron/contract/stranded.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import { alertsIn, topicsIn } from '../../../../member/health/routes/outline.ts';
 import { readParameters } from '../../../../member/pipeline/graph/parameters.ts';
 import { ScheduledQueryNode } from '../../../../member/pipeline/nodes/query/scheduled-query.ts';

@@ -1,7 +1,7 @@
 /** The question about the open alerts that a change to a rule would leave behind, and the words for its answers. */
 import type { RuleChoice, RulePlan } from '../../../../electron/contract/rule-change.ts';
 import { firingKey } from '../../../../member/api/firing-account.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import { failureSentence } from '../../../shared/tasks/task-changes.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { askAboutAlerts, type AlertsQuestion } from './questions.tsx';

@@ -1,5 +1,5 @@
 /** Tests a script's filters on a point of which only the tags are known. This module has no side effects. */
-import { utc } from '../../../../member/base/time-zone.ts';
+import { utc } from '../../../../member/base/time/time-zone.ts';
 import { MatchOutcome } from '../../../../member/handlers/check/match-outcome.ts';
 import { compileExpression } from '../../../../member/handlers/match.ts';
 import type { PipelineNode } from '../../../../member/pipeline/graph/node.ts';

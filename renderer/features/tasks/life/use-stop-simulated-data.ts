@@ -4,7 +4,7 @@
  */
 import { incidentRule, isMadeFrom } from '../../../../electron/contract/shipped-rules.ts';
 import type { HostState } from '../../../../electron/contract/state.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { presentHost, useLab } from '../../../shared/app/lab-context.tsx';

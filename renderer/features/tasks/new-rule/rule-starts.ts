@@ -1,7 +1,7 @@
 /** Lists what a new rule can start from. This module has no side effects. */
 import { inputs } from '../../../../electron/contract/sample-data.ts';
 import { ruleFacts, ruleId, type RuleId } from '../../../../electron/contract/shipped-rules.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import type { ListedTask, ListedTemplate } from '../../../shared/api/tasks.ts';
 import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';

@@ -1,7 +1,7 @@
 /** Shows what somebody else has changed while a script was being edited, before that is overwritten. */
 import type { ReactElement } from 'react';
 import { getTask, getTemplate } from '../../../../member/api/routes/tasks.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import type { MemberApi } from '../../../shared/api/member-api.ts';
 import type { TaskContent } from '../../../shared/api/tasks.ts';
 import { listed } from '../../../state/selectors/words.ts';

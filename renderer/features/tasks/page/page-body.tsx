@@ -1,6 +1,6 @@
 /** A task's form or script, with the view of what it sees beside it. */
 import { useDeferredValue, useMemo, type ReactElement } from 'react';
-import type { RuleView, Threshold } from '../../../../member/base/rule-view.ts';
+import type { RuleView, Threshold } from '../../../../member/base/rules/rule-view.ts';
 import { versionOf } from '../../../shared/rule-view/use-view.ts';
 import { thresholdWords } from '../../../shared/rule-view/view-words.ts';
 import { scriptOf } from '../../../shared/rules/rule-script.ts';

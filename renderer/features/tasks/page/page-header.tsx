@@ -2,7 +2,7 @@
 import { ArrowLeft } from 'lucide-react';
 import { useId, type ReactElement, type ReactNode } from 'react';
 import { ruleFacts } from '../../../../electron/contract/shipped-rules.ts';
-import { ruleNameOf } from '../../../../member/base/rule-name.ts';
+import { ruleNameOf } from '../../../../member/base/rules/rule-name.ts';
 import { keyText } from '../../../shared/app/keys.ts';
 import { useCanChange } from '../../../shared/app/lab-context.tsx';
 import { openTaskList } from '../../../shared/rules/new-task.ts';

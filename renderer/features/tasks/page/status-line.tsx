@@ -4,7 +4,7 @@ import { useDeferredValue, useMemo, type ReactElement, type ReactNode } from 're
 import { eventAccounts } from '../../../../electron/contract/alert-account.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import { stateText } from '../../../../member/api/firing-account.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import type { TaskContent } from '../../../shared/api/tasks.ts';
 import { useCanChange, useHost } from '../../../shared/app/lab-context.tsx';
 import { openSearch, openTopic } from '../../../shared/app/session.ts';

@@ -1,7 +1,7 @@
 /** Works out what Save sends, from what is saved and what the user has entered. This module has no side effects. */
 import { unreachableName } from '../../../../electron/contract/rule-change.ts';
 import { hasVars } from '../../../../electron/contract/kapacitor-command.ts';
-import { withPlace } from '../../../../member/base/dbrp-statement.ts';
+import { withPlace } from '../../../../member/base/rules/dbrp-statement.ts';
 import type { ListedTemplate, TaskContent } from '../../../shared/api/tasks.ts';
 import type { NewTask } from '../../../shared/rules/new-task.ts';
 import { ruleOf, scriptOf, textProblem } from '../../../shared/rules/rule-script.ts';

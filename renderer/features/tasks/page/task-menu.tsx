@@ -13,7 +13,7 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import { scriptWithDatabases } from '../../../../member/base/dbrp-statement.ts';
+import { scriptWithDatabases } from '../../../../member/base/rules/dbrp-statement.ts';
 import { useUnreadCatalogs } from '../../../shared/api/catalog.ts';
 import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
 import { keyText } from '../../../shared/app/keys.ts';

@@ -2,7 +2,7 @@
 import { Pencil } from 'lucide-react';
 import { useRef, useState, type ReactElement } from 'react';
 import type { ProjectState } from '../../../../electron/contract/project.ts';
-import { isFromChronograf } from '../../../../member/base/rule-name.ts';
+import { isFromChronograf } from '../../../../member/base/rules/rule-name.ts';
 import { useUnreadCatalogs } from '../../../shared/api/catalog.ts';
 import { useCanChange, useIsLab } from '../../../shared/app/lab-context.tsx';
 import { taskFile, useProject } from '../../../shared/project/use-project.ts';

@@ -18,7 +18,7 @@ import { Button, SwitchButton } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
-import { grouped } from '../../../../member/base/grouped.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
 import type { ShownFile } from './file-state.ts';
 import { useProjectActions } from './use-project-actions.ts';
 import { Spoken } from '../../../ui/spoken.tsx';

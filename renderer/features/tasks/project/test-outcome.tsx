@@ -2,7 +2,7 @@
 import { Check, CircleX } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { TestResult } from '../../../../electron/contract/requests.ts';
-import { pointText, type TestPoint } from '../../../../member/authoring/script-tests/test-points.ts';
+import { pointText, type TestPoint } from '../../../../electron/authoring/script-tests/test-points.ts';
 import { clock, counted } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { SeverityGlyph, type SeverityShape } from '../../../ui/glyphs.tsx';

@@ -4,7 +4,7 @@ import type { Answer, LabBridge } from '../../../../electron/contract/bridge.ts'
 import type { CurrentScripts, ProjectState } from '../../../../electron/contract/project.ts';
 import type { RequestOutput, TestResult } from '../../../../electron/contract/requests.ts';
 import { listTasks } from '../../../../member/api/routes/tasks.ts';
-import { err, ok } from '../../../../member/base/result.ts';
+import { err, ok } from '../../../../member/base/errors/result.ts';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useDrafts } from '../../../shared/app/drafts.ts';

@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import type { ProjectState } from '../../../../electron/contract/project.ts';
 import type { TestResult } from '../../../../electron/contract/requests.ts';
 import { commandLine } from '../../../../electron/contract/shell-word.ts';
-import { withExpectedAlerts, withSentMessages } from '../../../../member/authoring/script-tests/update-test.ts';
+import { withExpectedAlerts, withSentMessages } from '../../../../electron/authoring/script-tests/update-test.ts';
 import { changeDraft } from '../../../shared/app/drafts.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useHost } from '../../../shared/app/lab-context.tsx';

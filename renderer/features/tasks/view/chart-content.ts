@@ -1,6 +1,6 @@
 /** Works out what the chart of a rule's view draws. This module has no side effects. */
 import { levelRank } from '../../../../member/alerts/model/level.ts';
-import type { RuleView, Spell, ViewGroup } from '../../../../member/base/rule-view.ts';
+import type { RuleView, Spell, ViewGroup } from '../../../../member/base/rules/rule-view.ts';
 import type { ChartThreshold } from '../../../shared/chart/threshold-line.tsx';
 import type { ChartLane, ChartLine } from '../../../shared/chart/time-chart.tsx';
 import { chartThresholds, lineOf, stateLane, versionLanes } from '../../../shared/rule-view/chart-parts.ts';

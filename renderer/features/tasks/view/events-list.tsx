@@ -1,6 +1,6 @@
 /** The events that a replay has raised, and where they would go. */
 import type { ReactElement } from 'react';
-import type { RuleView } from '../../../../member/base/rule-view.ts';
+import type { RuleView } from '../../../../member/base/rules/rule-view.ts';
 import { Time } from '../../../shared/text/time.tsx';
 import { figure } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';

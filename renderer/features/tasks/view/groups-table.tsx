@@ -1,7 +1,7 @@
 /** A rule's groups: those that fire, and then the others by how near they are to it. */
 import { Check, Hourglass, Minus, type LucideIcon } from 'lucide-react';
 import { useId, type KeyboardEvent, type ReactElement } from 'react';
-import type { RuleView } from '../../../../member/base/rule-view.ts';
+import type { RuleView } from '../../../../member/base/rules/rule-view.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { spanWords, valueWords } from '../../../shared/rule-view/view-words.ts';
 import { figure } from '../../../state/selectors/words.ts';

@@ -1,7 +1,7 @@
 /** The field for the lines that a rule's view replays, instead of the recent data. */
 import { useMemo, type ReactElement } from 'react';
-import { seriesWarnings } from '../../../../member/base/series/read-series.ts';
-import { problemText } from '../../../../member/base/series/series-problem.ts';
+import { seriesWarnings } from '../../../../electron/contract/series/read-series.ts';
+import { problemText } from '../../../../electron/contract/series/series-problem.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { control } from '../../../ui/fields.tsx';
 

@@ -1,5 +1,11 @@
 /** Puts the claim about one group into words, for its row. This module has no side effects. */
-import type { RaisedLevel, RuleView, Standing, ViewChange, ViewGroup } from '../../../../member/base/rule-view.ts';
+import type {
+  RaisedLevel,
+  RuleView,
+  Standing,
+  ViewChange,
+  ViewGroup,
+} from '../../../../member/base/rules/rule-view.ts';
 import { causeWords } from '../../../shared/rule-view/cause-words.ts';
 import type { Cause } from '../../../shared/rule-view/causes.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';

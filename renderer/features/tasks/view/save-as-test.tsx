@@ -1,7 +1,7 @@
 /** The button that turns what a rule's view shows into a script test. */
 import { FlaskConical } from 'lucide-react';
 import { useState, type ComponentProps, type ReactElement } from 'react';
-import { err, ok } from '../../../../member/base/result.ts';
+import { err, ok } from '../../../../member/base/errors/result.ts';
 import { defaultPlace } from '../../../../member/pipeline/task-types.ts';
 import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
 import { useAccess } from '../../../shared/rule-view/use-access.ts';

@@ -1,5 +1,5 @@
 /** Decides which group of a rule's view comes first, and which is selected. This module has no side effects. */
-import { traceFinder, type RuleView, type Trace } from '../../../../member/base/rule-view.ts';
+import { traceFinder, type RuleView, type Trace } from '../../../../member/base/rules/rule-view.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import type { RuleRecord } from '../../../shared/rule-view/record.ts';
 

@@ -1,5 +1,5 @@
 /** Pairs each node of a replay with the member's counters for it. This module has no side effects. */
-import type { RuleView, ViewStep } from '../../../../member/base/rule-view.ts';
+import type { RuleView, ViewStep } from '../../../../member/base/rules/rule-view.ts';
 import type { ScriptNodes } from '../editor/script-nodes.ts';
 import type { PipelineNode } from '../pipeline-figures.ts';
 import { costWarnings, heldPoints } from '../task-costs.ts';

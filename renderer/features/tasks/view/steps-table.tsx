@@ -1,7 +1,7 @@
 /** What each node passes on in the replay, beside one member's counters. A row opens its latest points, errors and cost. */
 import { Check, Minus, TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { ViewPoint, ViewStep } from '../../../../member/base/rule-view.ts';
+import type { ViewPoint, ViewStep } from '../../../../member/base/rules/rule-view.ts';
 import { secretsIn } from '../../../shared/text/secrets.ts';
 import { clock, counted, figure } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';

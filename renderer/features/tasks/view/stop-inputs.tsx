@@ -1,6 +1,6 @@
 /** Shows what reaches the step at which a rule's points stop. It takes the chart's place. */
 import type { ReactElement, ReactNode } from 'react';
-import type { StepInput, ViewStop } from '../../../../member/base/rule-view.ts';
+import type { StepInput, ViewStop } from '../../../../member/base/rules/rule-view.ts';
 import { figure } from '../../../state/selectors/words.ts';
 
 export function StopInputs({ stop: { inputs, remedy } }: { readonly stop: ViewStop }): ReactElement {

@@ -5,7 +5,7 @@
 import { useMemo } from 'react';
 import type { Arrival } from '../../../../electron/contract/member-counts.ts';
 import { writeExamples } from '../../../../electron/contract/write-examples.ts';
-import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
+import type { PreviewWrite } from '../../../../electron/authoring/preview/input.ts';
 import { useArrivals } from '../../../shared/api/arrivals.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { placesOf, readerOf, type PlacedScript } from '../../../shared/tasks/script-sources.ts';

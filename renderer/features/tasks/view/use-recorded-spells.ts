@@ -1,7 +1,7 @@
 /** Reads from the members' history when a rule's groups were raised, for the lanes of its chart. */
 import { getHistory } from '../../../../member/api/routes/alerts.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
-import type { Spell } from '../../../../member/base/rule-view.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
+import type { Spell } from '../../../../member/base/rules/rule-view.ts';
 import { useAnswering, useLive } from '../../../shared/api/use-live.ts';
 import { useHasOriginalApi } from '../../../shared/app/lab-context.tsx';
 import { recordedChanges, recordedSpells, type RecordedChange } from '../../../shared/rule-view/chart-parts.ts';

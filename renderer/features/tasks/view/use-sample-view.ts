@@ -1,8 +1,8 @@
 /** Replays a rule in the page's worker, on pasted lines, a test's data or a recording. */
 import { useEffect, useMemo, useState } from 'react';
 import type { ScriptVersion } from '../../../../member/api/backtest.ts';
-import type { ViewAnswer, ViewQuestion } from '../../../../member/base/rule-view.ts';
-import type { WireValue } from '../../../../member/base/wire-value.ts';
+import type { ViewAnswer, ViewQuestion } from '../../../../member/base/rules/rule-view.ts';
+import type { WireValue } from '../../../../member/base/values/wire-value.ts';
 import { definePipeline } from '../../../../member/pipeline/define.ts';
 import { QueryNode } from '../../../../member/pipeline/nodes/query/query.ts';
 import { readBy } from '../../../../member/pipeline/task-data.ts';

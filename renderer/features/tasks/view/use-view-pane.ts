@@ -2,7 +2,7 @@
 import { useId, useMemo, useState } from 'react';
 import { levelRank } from '../../../../member/alerts/model/level.ts';
 import type { ScriptVersion } from '../../../../member/api/backtest.ts';
-import type { AlertName, RuleView, ViewGroup } from '../../../../member/base/rule-view.ts';
+import type { AlertName, RuleView, ViewGroup } from '../../../../member/base/rules/rule-view.ts';
 import { claimsOf, type Claim } from '../../../shared/rule-view/claims.ts';
 import type { RuleRecord } from '../../../shared/rule-view/record.ts';
 import { useRecord } from '../../../shared/rule-view/use-record.ts';

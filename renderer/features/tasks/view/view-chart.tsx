@@ -1,7 +1,7 @@
 /** The chart in a rule's view, with its caption. */
 import { ChevronDown } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { RuleView, Threshold } from '../../../../member/base/rule-view.ts';
+import type { RuleView, Threshold } from '../../../../member/base/rules/rule-view.ts';
 import type { ChartThreshold } from '../../../shared/chart/threshold-line.tsx';
 import { TimeChart } from '../../../shared/chart/time-chart.tsx';
 import type { Claim } from '../../../shared/rule-view/claims.ts';

@@ -1,6 +1,6 @@
 /** What a rule's page says about a real replay and a given record. `e2e/window-judge/page-judge.ts` tries many more shapes. */
 import { expect, test } from 'vitest';
-import { seeSample } from '../../../../member/authoring/rule-view/see-sample.ts';
+import { seeSample } from '../../../../electron/authoring/rule-view/see-sample.ts';
 import { claimsOf } from '../../../shared/rule-view/claims.ts';
 import { rowWords } from './row-words.ts';
 import { viewHeadline } from './view-headline.ts';

@@ -1,5 +1,5 @@
 /** Puts the claims about a rule's groups into one headline. This module has no side effects. */
-import type { RuleView, ViewGroup } from '../../../../member/base/rule-view.ts';
+import type { RuleView, ViewGroup } from '../../../../member/base/rules/rule-view.ts';
 import { differenceWords } from '../../../shared/rule-view/cause-words.ts';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { effectHeadline } from '../../../shared/rule-view/effect-words.ts';

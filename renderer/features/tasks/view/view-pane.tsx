@@ -1,9 +1,9 @@
 /** The pane that shows what a rule sees: a headline, a chart and three lists. Values are replayed, and levels come from the members. */
 import { useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
 import { flushSync } from 'react-dom';
-import type { PreviewWrite } from '../../../../member/authoring/preview/input.ts';
-import type { RuleView } from '../../../../member/base/rule-view.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import type { PreviewWrite } from '../../../../electron/authoring/preview/input.ts';
+import type { RuleView } from '../../../../member/base/rules/rule-view.ts';
+import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import { useCanChange, useHasOriginalApi, useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
 import { SourceLine, TroubleRemedy, ViewHeadline } from '../../../shared/rule-view/view-parts.tsx';
 import { wantedGroup } from '../../../shared/rule-view/wanted-group.ts';

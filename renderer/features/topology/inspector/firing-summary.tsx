@@ -2,8 +2,8 @@
 import { Bell, ChevronRight } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import { grouped } from '../../../../member/base/grouped.ts';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { grouped } from '../../../../member/base/values/grouped.ts';
+import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import { useFiring, type ClusterFiring } from '../../../shared/alerts/use-firing.ts';
 import { goTo } from '../../../shared/app/session.ts';
 import { Named } from '../../../shared/tasks/rule-names.tsx';

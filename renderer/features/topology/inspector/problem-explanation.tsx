@@ -2,7 +2,7 @@
 import { FileCode, Split } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { problemEvidence } from '../../../../electron/contract/verdict/report-sentences.ts';
-import { isFromChronograf } from '../../../../member/base/rule-name.ts';
+import { isFromChronograf } from '../../../../member/base/rules/rule-name.ts';
 import { openTask, openTopic } from '../../../shared/app/session.ts';
 import { LinkRow } from '../../../shared/screen/inspector-parts.tsx';
 import { Named, useRuleNames } from '../../../shared/tasks/rule-names.tsx';

@@ -1,6 +1,6 @@
 /** The inspector section for the topic on the map: who owns it, and what each owner does with an alert. */
 import type { ReactElement, ReactNode } from 'react';
-import { taskOfTopic } from '../../../../member/base/script-topic.ts';
+import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import { useWorld } from '../../../shared/app/lab-context.tsx';
 import { select, useSession } from '../../../shared/app/session.ts';
 import { useTopicScene } from '../../../shared/map/use-topic-scene.ts';

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { keptAlerts } from '../../../../electron/contract/apply-change.ts';
 import { healthyLink } from '../../../../member/api/link-settings.ts';
-import { present } from '../../../../member/base/assert.ts';
+import { present } from '../../../../member/base/errors/assert.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
 
 // The app lazy-loads this map. Importing it here makes it open immediately.

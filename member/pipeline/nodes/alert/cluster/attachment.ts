@@ -1,5 +1,5 @@
 /** What the member can ask of a running alert node, and tell it. */
-import { never } from '../../../../base/deadline.ts';
+import { never } from '../../../../base/time/deadline.ts';
 import type { AttachedAlert } from '../../../ports/attached-run.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';
 import { critical } from '../definition/levels.ts';

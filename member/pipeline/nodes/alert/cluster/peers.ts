@@ -4,7 +4,7 @@
  */
 import { standingLevel, type Doubt } from '../../../../alerts/publishing/decision.ts';
 import { isFuture } from '../../../../alerts/publishing/head-position.ts';
-import type { Millis } from '../../../../base/deadline.ts';
+import type { Millis } from '../../../../base/time/deadline.ts';
 import type { LevelRank } from '../definition/levels.ts';
 import type { AlertStates } from '../groups/alert-states.ts';
 import type { AlertState } from '../state/alert-state.ts';

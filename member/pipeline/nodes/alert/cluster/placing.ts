@@ -3,7 +3,7 @@ import type { SeenState } from '../../../../alerts/ownership/seen.ts';
 import type { Head } from '../../../../alerts/publishing/decision.ts';
 import { overrules } from '../../../../alerts/publishing/head-position.ts';
 import { nextPlace } from '../../../../alerts/publishing/place.ts';
-import type { Millis } from '../../../../base/deadline.ts';
+import type { Millis } from '../../../../base/time/deadline.ts';
 import type { Placement } from '../events/alert-events.ts';
 import type { AlertState } from '../state/alert-state.ts';
 import type { Evaluation } from '../state/evaluation.ts';

@@ -19,8 +19,8 @@ import {
   isSuperseded,
   type Ranked,
 } from '../../../../alerts/publishing/head-position.ts';
-import type { Millis } from '../../../../base/deadline.ts';
-import { zeroTimeNs } from '../../../../base/rfc3339.ts';
+import type { Millis } from '../../../../base/time/deadline.ts';
+import { zeroTimeNs } from '../../../../base/time/rfc3339.ts';
 import type { AlertTraits } from '../definition/node-traits.ts';
 import type { AlertState } from '../state/alert-state.ts';
 import type { Evaluation } from '../state/evaluation.ts';

@@ -3,7 +3,7 @@
  * (rule D33). The owners may have dropped its event, because that was placed before the head.
  */
 import { mayJudgeAgain } from '../../../../alerts/publishing/head-position.ts';
-import type { Millis } from '../../../../base/deadline.ts';
+import type { Millis } from '../../../../base/time/deadline.ts';
 import type { AlertStates } from '../groups/alert-states.ts';
 import type { AlertState } from '../state/alert-state.ts';
 import { kept, type Evaluation } from '../state/evaluation.ts';

@@ -2,7 +2,7 @@
  * These vars ask for alerts to end when their series is gone (rule D35). They are no property of the node, so that the
  * same script runs on Kapacitor 1.5.4, which ignores them.
  */
-import { err, ok, type Result } from '../../../../base/result.ts';
+import { err, ok, type Result } from '../../../../base/errors/result.ts';
 import type { Evaluation } from '../../../../tick/evaluate/evaluate.ts';
 import type { TaskType } from '../../../task-types.ts';
 import type { PipelineNode } from '../../../graph/node.ts';

@@ -2,8 +2,8 @@
  * The inline handlers of an alert node. Each kind of handler defines its own script methods. These methods set the same
  * options that a topic handler has, so the alerts layer treats inline and topic handlers alike.
  */
-import type { HelpTable } from '../../../../base/help.ts';
-import type { JsonValue } from '../../../../base/store.ts';
+import type { HelpTable } from '../../../../base/rules/help.ts';
+import type { JsonValue } from '../../../../base/cores/store.ts';
 import { textOf } from '../../../../handlers/json-parts.ts';
 import { handlerKinds } from '../../../../handlers/registry.ts';
 import type { ScriptCall, ScriptField, ScriptHandler, ScriptProperty } from '../../../../handlers/script.ts';

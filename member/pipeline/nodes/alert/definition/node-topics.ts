@@ -2,7 +2,7 @@
 import type { HandlerSpec } from '../../../../alerts/model/event.ts';
 import type { EventOrigin } from '../../../../alerts/model/register.ts';
 import { scriptTopicOf } from '../../../../alerts/model/script-topic.ts';
-import { inlineTopicName } from '../../../../base/script-topic.ts';
+import { inlineTopicName } from '../../../../base/rules/script-topic.ts';
 import { inlineSpecs } from '../../../../handlers/routes/inline-specs.ts';
 import type { PipelineEnvironment } from '../../../environment.ts';
 import type { NodeTopics } from '../../../ports/attached-run.ts';

@@ -1,5 +1,5 @@
 /** Works out once what kind of rule an alert node is, from its properties and from the nodes above it. */
-import type { Millis } from '../../../../base/deadline.ts';
+import type { Millis } from '../../../../base/time/deadline.ts';
 import type { GlobalHandler } from '../../../environment.ts';
 import { ancestorsOf } from '../../../graph/walk.ts';
 import { getsWrittenPoints } from '../../../graph/written-points.ts';

@@ -2,7 +2,7 @@
  * A fast path for the usual ID templates, which only list names and tags. Every healthy series needs its ID once, so
  * after a start, a fleet's first report renders hundreds of thousands.
  */
-import { spend } from '../../../../base/work.ts';
+import { spend } from '../../../../base/cores/work.ts';
 import type { Template } from '../../../../template/template.ts';
 import type { Node, Operand } from '../../../../template/tree.ts';
 import type { Group } from '../../../engine/groups.ts';

@@ -1,6 +1,6 @@
-import { alertLink } from '../../../../base/page-link.ts';
-import { ok } from '../../../../base/result.ts';
-import type { Result } from '../../../../base/result.ts';
+import { alertLink } from '../../../../base/alerts/page-link.ts';
+import { ok } from '../../../../base/errors/result.ts';
+import type { Result } from '../../../../base/errors/result.ts';
 import type { Level } from '../../../../alerts/model/publication.ts';
 import { htmlEscape } from '../../../../template/functions.ts';
 import { compileTemplate, detailsFunctions, renderTemplate } from '../../../../template/template.ts';

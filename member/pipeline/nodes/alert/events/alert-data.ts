@@ -2,8 +2,8 @@
  * Converts the points that caused an alert into the event's data. Each value keeps its type, so integers stay distinct
  * from floats.
  */
-import { byteOrder } from '../../../../base/byte-order.ts';
-import { ownOf, setOwn } from '../../../../base/own-members.ts';
+import { byteOrder } from '../../../../base/go/byte-order.ts';
+import { ownOf, setOwn } from '../../../../base/values/own-members.ts';
 import type { DataSeries, DataValue } from '../../../../alerts/model/publication.ts';
 import { GoDuration, type TemplateValue } from '../../../../template/value.ts';
 import type { ResultValue } from '../../../../influx/result.ts';

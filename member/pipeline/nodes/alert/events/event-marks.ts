@@ -1,5 +1,5 @@
 import type { Level } from '../../../../alerts/model/publication.ts';
-import { setOwn } from '../../../../base/own-members.ts';
+import { setOwn } from '../../../../base/values/own-members.ts';
 import type { TagSet } from '../../../../influx/tag-table.ts';
 import { intFromBig } from '../../../../tick/lambda/int64.ts';
 import { forEachPoint, PartBatch } from '../../../engine/batch.ts';

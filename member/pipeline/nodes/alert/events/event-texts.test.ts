@@ -1,6 +1,6 @@
 /** Tests that alert messages and data match those of Kapacitor 1.5.4. */
 import { expect, test } from 'vitest';
-import type { TimeZone } from '../../../../base/time-zone.ts';
+import type { TimeZone } from '../../../../base/time/time-zone.ts';
 import { FakeWorld } from '../../../testing/fake-world.ts';
 import { RunningScript } from '../../../testing/run-script.ts';
 

@@ -2,7 +2,7 @@
  * An alert node's state for each group. Nearly all groups are *calm*: they have always been OK. Such a group is only a
  * few entries in arrays, and gets its `AlertState` when somebody asks for it.
  */
-import type { Millis } from '../../../../base/deadline.ts';
+import type { Millis } from '../../../../base/time/deadline.ts';
 import { GroupNumbers } from '../../../engine/group-numbers.ts';
 import { GroupStates } from '../../../engine/group-states.ts';
 import type { Group, GroupTable } from '../../../engine/groups.ts';

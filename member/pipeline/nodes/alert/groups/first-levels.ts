@@ -5,7 +5,7 @@
 import { levelOfRank, levelRank } from '../../../../alerts/model/level.ts';
 import type { EventOrigin, EventState } from '../../../../alerts/model/register.ts';
 import { farNs } from '../../../../alerts/publishing/place.ts';
-import { ownOf } from '../../../../base/own-members.ts';
+import { ownOf } from '../../../../base/values/own-members.ts';
 import type { Group } from '../../../engine/groups.ts';
 import type { AlertPort } from '../../../environment.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';

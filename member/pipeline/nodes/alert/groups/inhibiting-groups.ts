@@ -1,7 +1,7 @@
 /** Lets the open alerts of a node with `.inhibit()` hold back other alerts (rule D34). */
 import type { Inhibitor } from '../../../../alerts/publishing/inhibitors.ts';
 import { placeAfterSeconds } from '../../../../alerts/publishing/place.ts';
-import { ownOf } from '../../../../base/own-members.ts';
+import { ownOf } from '../../../../base/values/own-members.ts';
 import type { Group } from '../../../engine/groups.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';
 import { isOwnEvent } from '../definition/node-topics.ts';

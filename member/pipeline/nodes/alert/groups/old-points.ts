@@ -5,7 +5,7 @@
  * A level that is refused is *held*. A current point drops it. If none comes, it counts after all, because a source that
  * reports only changes would never send that OK again.
  */
-import { never, type Millis } from '../../../../base/deadline.ts';
+import { never, type Millis } from '../../../../base/time/deadline.ts';
 import { GroupStates } from '../../../engine/group-states.ts';
 import type { Group } from '../../../engine/groups.ts';
 import type { MachineContext } from '../../../engine/machine.ts';

@@ -9,7 +9,7 @@
  * they keep their order. Times in ms are of the monotonic clock, and the others are those of the data, in seconds.
  */
 import type { Decision } from '../../../../alerts/publishing/decision.ts';
-import type { Millis } from '../../../../base/deadline.ts';
+import type { Millis } from '../../../../base/time/deadline.ts';
 import type { LevelRank } from '../definition/levels.ts';
 import { kept, type Evaluation } from './evaluation.ts';
 

@@ -6,7 +6,7 @@
  * Invariant: `time` goes back only after a wrong clock, in a long jump or from the future to the present (rule D16).
  */
 import { farSeconds, skewSeconds } from '../../../../alerts/publishing/place.ts';
-import type { Millis } from '../../../../base/deadline.ts';
+import type { Millis } from '../../../../base/time/deadline.ts';
 import type { ClusterPort } from '../../../ports/live-task.ts';
 import { unknownLevel, type LevelRank } from '../definition/levels.ts';
 

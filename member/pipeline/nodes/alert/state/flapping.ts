@@ -1,5 +1,5 @@
 /** Detects an alert that changes its level too often, as `.flapping()` does in Kapacitor 1.5.4. */
-import { spend } from '../../../../base/work.ts';
+import { spend } from '../../../../base/cores/work.ts';
 import type { LevelRank } from '../definition/levels.ts';
 
 /** In the flapping calculation, the ratio of the newest change's weight to the oldest change's weight. */

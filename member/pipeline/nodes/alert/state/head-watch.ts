@@ -4,7 +4,7 @@
  *
  * Invariant: while a dispute lasts, its start never moves.
  */
-import { never, type Millis } from '../../../../base/deadline.ts';
+import { never, type Millis } from '../../../../base/time/deadline.ts';
 
 /** How often a group whose level stays the same is compared with its shared topic. */
 const compareEveryMs = 100;

@@ -4,8 +4,8 @@
  *
  * Invariants: `step` comes before the `trigger` of the same evaluation, and only an event triggers.
  */
-import { zeroTimeNs } from '../../../../base/rfc3339.ts';
-import { spend } from '../../../../base/work.ts';
+import { zeroTimeNs } from '../../../../base/time/rfc3339.ts';
+import { spend } from '../../../../base/cores/work.ts';
 import type { LevelRank } from '../definition/levels.ts';
 import { Flapping, levelWork, type FlapLimits } from './flapping.ts';
 import type { SavedAlert } from './saved-alert.ts';

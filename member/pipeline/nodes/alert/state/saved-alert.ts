@@ -1,5 +1,5 @@
 /** What a task remembers of a group across restarts and edits (rule D32). It is stored, so its field names must stay. */
-import { flag, integer, matching, shape, text } from '../../../../base/shape.ts';
+import { flag, integer, matching, shape, text } from '../../../../base/values/shape.ts';
 import { critical, type LevelRank } from '../definition/levels.ts';
 
 /** What a task remembers of an open alert, or of one whose place is ahead of its data. Times are nanoseconds. */

@@ -3,7 +3,7 @@
  * strictly validates the member's messages, but can send arbitrary responses.
  */
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
-import { assert } from '../../../../base/assert.ts';
+import { assert } from '../../../../base/errors/assert.ts';
 import { messageField } from '../messages.ts';
 
 /** Floats are numbers, and integers are bigints. */

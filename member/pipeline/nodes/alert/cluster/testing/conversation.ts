@@ -4,7 +4,7 @@ import type { Level } from '../../../../../alerts/model/publication.ts';
 import type { SeenState } from '../../../../../alerts/ownership/seen.ts';
 import { weigh } from '../../../../../alerts/publishing/decision.ts';
 import { noOpinion } from '../../../../../alerts/publishing/opinions.ts';
-import { present } from '../../../../../base/assert.ts';
+import { present } from '../../../../../base/errors/assert.ts';
 import { LineProtocolParser } from '../../../../../influx/line-protocol/parse.ts';
 import { definePipeline } from '../../../../define.ts';
 import type { PipelineRun } from '../../../../run.ts';
