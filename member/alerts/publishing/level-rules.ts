@@ -85,15 +85,15 @@ export const levelRules: readonly LevelRule[] = [
 
   // Any other member may know better.
   {
-    name: 'cold',
-    reason: "The level comes from state that hasn't filled with data yet.",
-    applies: ({ isCold }) => isCold,
-    decision: 'ask',
-  },
-  {
     name: 'worst-case',
     reason: 'The level assumes the worst of the data that this member lacks.',
     applies: ({ isWorstCase }) => isWorstCase,
+    decision: 'ask',
+  },
+  {
+    name: 'cold',
+    reason: "The level comes from state that hasn't filled with data yet.",
+    applies: ({ isCold }) => isCold,
     decision: 'ask',
   },
   {

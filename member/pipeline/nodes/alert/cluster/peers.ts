@@ -43,7 +43,7 @@ export class Peers {
     const { isFromBeforeStart, isOldData } = verdict.situation;
     const { consultation } = state;
 
-    const question = consultation.beginAsking(evaluation, verdict.decision);
+    const question = consultation.beginAsking(evaluation, verdict.rule.decision);
     const doubt = doubtOf(this.#scope, state, evaluation, verdict);
     const { level, time, isForThen } = doubt;
 
@@ -133,7 +133,7 @@ function doubtOf(
   scope: LiveScope,
   state: AlertState,
   evaluation: Evaluation,
-  { decision, situation }: VerdictOf<'ask'>,
+  { rule: { decision }, situation }: VerdictOf<'ask'>,
 ): Doubt {
   const { clock } = scope.context.environment;
   const nowMs = clock.monotonicMs();

@@ -3,11 +3,11 @@
  * published for that group (rules D32, D33 and D35). It reads no clock and calls no port, and it changes only what the
  * state knows of the head. `reconciler.ts` gathers its facts, and carries out its verdict.
  *
- * The conversations in `testdata/` show each rule at work. The rules for a change of level are in `decide`.
+ * The conversations in `testdata/` show each rule at work. The rules for a change of level are in `level-rules.ts`.
  */
 import { levelRank } from '../../../../alerts/model/level.ts';
 import type { SeenState } from '../../../../alerts/ownership/seen.ts';
-import { decide, type Decision, type Head, type Situation } from '../../../../alerts/publishing/decision.ts';
+import type { Head, Situation } from '../../../../alerts/publishing/decision.ts';
 import {
   compareWithHead,
   isBehindHead,
@@ -19,6 +19,7 @@ import {
   isSuperseded,
   type Ranked,
 } from '../../../../alerts/publishing/head-position.ts';
+import { ruleFor, type LevelRule } from '../../../../alerts/publishing/level-rules.ts';
 import type { Millis } from '../../../../base/time/deadline.ts';
 import { zeroTimeNs } from '../../../../base/time/rfc3339.ts';
 import type { AlertTraits } from '../definition/node-traits.ts';
@@ -54,11 +55,11 @@ export type Verdict =
   /** The change would be placed before the head. It gets `placeNs` if all members have had it as late. */
   | { readonly kind: 'confirm'; readonly placeNs: bigint; readonly hasHadHead: boolean }
   /** The node acts as if it had not computed the level. */
-  | { readonly kind: 'drop' }
+  | { readonly kind: 'drop'; readonly rule: LevelRule }
   /** The level is accepted unless another member objects. */
-  | { readonly kind: 'ask'; readonly decision: Decision; readonly situation: Situation }
+  | { readonly kind: 'ask'; readonly rule: LevelRule; readonly situation: Situation }
   /** The level is accepted. It has an event if it is a change, a repeat that is due, or not what the head has. */
-  | ({ readonly kind: 'publish' } & Comparison);
+  | ({ readonly kind: 'publish'; readonly rule: LevelRule } & Comparison);
 
 export function reconcile(state: AlertState, evaluation: Evaluation, facts: Facts): Verdict {
   const { head, cluster, nowMs } = facts;
@@ -78,15 +79,15 @@ export function reconcile(state: AlertState, evaluation: Evaluation, facts: Fact
   // 3. May the node act alone?
   const standing = locateHead(state, evaluation, ownPlaceNs, facts);
   const situation = situationOf(state, evaluation, standing, facts);
-  const decision = decide(situation);
-  if (decision === 'drop') return { kind: 'drop' };
+  const rule = ruleFor(situation);
+  if (rule.decision === 'drop') return { kind: 'drop', rule };
 
   // One flush closes several windows. An objection to one says nothing about those after the next change.
   const isInDoubt = situation.mayLackSeries || situation.mayHaveHole || situation.followsGap;
   if (isInDoubt) consultation.endObjectionUnless(evaluation.level, nowMs);
 
-  if (decision === 'accept' || facts.isAgreed) return { kind: 'publish', ownPlaceNs, head, standing };
-  return consultation.isOverruled(evaluation.level, nowMs) ? { kind: 'drop' } : { kind: 'ask', decision, situation };
+  if (rule.decision === 'accept' || facts.isAgreed) return { kind: 'publish', rule, ownPlaceNs, head, standing };
+  return consultation.isOverruled(evaluation.level, nowMs) ? { kind: 'drop', rule } : { kind: 'ask', rule, situation };
 }
 
 export function ranked({ level, placeNs }: SeenState): Ranked {

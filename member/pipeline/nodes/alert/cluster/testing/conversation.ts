@@ -26,8 +26,8 @@ export function replay(text: string): string {
   return played.join('\n');
 }
 
-class Conversation {
-  private readonly member = new FakeMember();
+export class Conversation {
+  readonly member = new FakeMember();
   private readonly parser = new LineProtocolParser();
   private script = '';
   private run: PipelineRun | undefined;
