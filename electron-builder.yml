@@ -13,6 +13,7 @@ files:
   - package.json
   - LICENSE
   - '!**/*.map'
+  - '!dist/member/gossip-peer.js'
   # Electron loads only the Node-API builds of LMDB and its decoder, and runs only with glibc.
   - '!node_modules/@{lmdb,msgpackr-extract}/*/*.{abi*,musl}.node'
   - '!node_modules/@{lmdb,msgpackr-extract}/*/*.abi*.*.node'

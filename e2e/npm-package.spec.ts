@@ -21,6 +21,7 @@ test('the package holds the programs, their licences, and no sources', () => {
   expect(paths).toEqual(expect.arrayContaining(forSetup));
   const others = paths.filter((path) => path.endsWith('.map') || !/^(dist|resources|node_modules\/ws)\//.test(path));
   expect(others.toSorted()).toEqual(['LICENSE', 'README.md', 'package.json']);
+  expect(paths.filter((path) => path.includes('gossip-peer'))).toEqual([]);
   expect(manifest.peerDependencies.electron).toBe(manifest.devDependencies.electron);
 });
 
