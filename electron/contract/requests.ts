@@ -38,6 +38,7 @@ import { ruleRequests } from './rule-change.ts';
 import { incident, shape } from './sample-data.ts';
 import { stirRun, stirSeed } from './stir.ts';
 import { windowRequests } from './window-requests.ts';
+import { workRequests } from './work-requests.ts';
 import { viewAnswer, viewJob } from '../../member/api/rule-view.ts';
 
 /** A subscription through which InfluxDB keeps sending data to a removed member. */
@@ -86,9 +87,6 @@ const testPoint = z.object({
   tags: z.record(z.string(), z.string()),
   fields: z.record(z.string(), z.union([z.number(), z.string(), z.boolean()])),
 });
-
-/** The calls that read all definitions from every member of a remote cluster. */
-const longComparison = z.enum(['rollout.compare', 'align.compare']);
 
 const testInput = z.object({
   /** A write without a place goes to the task's first database. */
@@ -396,10 +394,6 @@ export const requests = {
   /** Adds an original's log to the stream `log` for a short time, and returns why it has ended. It ends any earlier reading. */
   'connection.readLog': call(logReading, logReadingEnd, false),
   'connection.stopLog': call(nothing, nothing, false),
-  /** How far this call has got. Null if it is not running. */
-  'connection.progress': call(z.object({ of: longComparison }), z.string().nullable(), false),
-  /** Makes this call stop reading, and fail. */
-  'connection.cancel': call(z.object({ of: longComparison }), nothing, false),
   /** Restarts the members, one by one, with another number of owners or another delay between them. */
   'config.owners': call(
     z.object({
@@ -563,6 +557,7 @@ export const requests = {
   'scenario.leave': call(z.object({ heal: z.boolean() }), nothing, true),
   ...ruleRequests,
   ...windowRequests,
+  ...workRequests,
 } as const;
 
 export type TroubleFacts = z.infer<typeof troubleFacts>;
@@ -581,7 +576,7 @@ export type RequestOutput<R extends RequestName> = z.infer<(typeof requests)[R][
 type WindowCallName = keyof typeof windowRequests;
 
 export type HostCalls = { readonly [R in RequestName]: (input: RequestInput<R>) => Promise<RequestOutput<R>> };
-export type WindowCalls = Pick<HostCalls, WindowCallName>;
+export type WindowCalls = Pick<HostCalls, WindowCallName | keyof typeof workRequests>;
 export type ClusterCalls = Omit<HostCalls, WindowCallName>;
 
 /** Identifies the kind of error. The UI shows the error's message, and uses this code to suggest a next step. */

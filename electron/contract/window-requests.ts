@@ -67,10 +67,6 @@ export const windowRequests = {
     z.object({ secretsIn: z.enum(['system', 'memory']) }),
     false,
   ),
-  /** How far the running `connections.contents` or `connections.copy` has got. Null if neither is running. */
-  'connections.progress': call(z.object({ name: connectionName }), z.string().nullable(), false),
-  /** Stops those two calls. What has been copied stays in the lab. */
-  'connections.cancel': call(z.object({ name: connectionName }), nothing, false),
   /**
    * Copies these definitions from the connected cluster into the lab named `into`, or into a new lab if `into` is null.
    * First starts that lab and redirects all its alerts to its own inbox.

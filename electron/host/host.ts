@@ -42,7 +42,7 @@ export function createHost(options: HostOptions): Host {
   const terminals = new Terminals();
   const api = apiCalls(lab);
   const record = unfinishedFile(() => labFiles.ruleChanges(lab.plan.dir), options.onTrouble);
-  const calls: Omit<ClusterCalls, `${'connection' | 'rollout'}.${string}`> = {
+  const calls: Omit<ClusterCalls, `${'connection' | 'rollout' | 'work'}.${string}`> = {
     ...labCalls(lab, options.home),
     ...memberCalls(lab),
     ...faultCalls(lab),

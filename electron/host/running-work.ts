@@ -1,5 +1,6 @@
 /** Keeps track of long calls by name, so that other calls can ask how far they have got, and cancel them. */
 import type { LongWork } from '../deploy/server/reached-member.ts';
+import type { CallGroup } from './calls/call-group.ts';
 
 export class RunningWork {
   private readonly all = new Set<{ readonly name: string; readonly stop: AbortController; progress: string | null }>();
@@ -14,12 +15,14 @@ export class RunningWork {
     }
   }
 
-  /** The progress of the newest call with this name. Null if none has reported any. */
-  progress(name: string): string | null {
-    return [...this.all].findLast((entry) => entry.name === name)?.progress ?? null;
-  }
-
-  cancel(name: string): void {
-    for (const entry of this.all) if (entry.name === name) entry.stop.abort();
+  get calls(): CallGroup<'work'> {
+    return {
+      // If several calls have this name, the newest one counts.
+      'work.progress': async ({ of }) => [...this.all].findLast(({ name }) => name === of)?.progress ?? null,
+      'work.cancel': async ({ of }) => {
+        for (const { name, stop } of this.all) if (name === of) stop.abort();
+        return null;
+      },
+    };
   }
 }

@@ -3,7 +3,10 @@ import type { InfluxLogin } from '../../electron/contract/connections.ts';
 import type { HostCalls, RequestName, RequestOutput } from '../../electron/contract/requests.ts';
 import type { HostState } from '../../electron/contract/state.ts';
 
-type ConnectionCalls = Pick<HostCalls, Extract<RequestName, `${'connection' | 'connections' | 'rollout'}.${string}`>>;
+type ConnectionCalls = Pick<
+  HostCalls,
+  Extract<RequestName, `${'connection' | 'connections' | 'rollout' | 'work'}.${string}`>
+>;
 
 const cpuScript = `stream
     |from()
@@ -131,8 +134,8 @@ export function connectionAnswers(state: () => HostState): ConnectionCalls {
     'connection.probe': async () => null,
     'connection.readLog': async () => 'time-limit',
     'connection.stopLog': async () => null,
-    'connection.progress': async () => 'kapacitor-1: Read 300 tasks',
-    'connection.cancel': async () => null,
+    'work.progress': async ({ of }) => (of.endsWith('.compare') ? 'kapacitor-1: Read 300 tasks' : null),
+    'work.cancel': async () => null,
     'rollout.compare': async () => ({ changes: [...sampleChanges] }),
     'connections.influx': async () => 'http://influxdb.example.com:8086',
     'connections.influxLogin': async () => login,
@@ -143,8 +146,6 @@ export function connectionAnswers(state: () => HostState): ConnectionCalls {
     'connections.task': async ({ id }) => ({ task: id, ...version(cpuScript) }),
     'connections.account': async () => 'ops',
     'rollout.last': async () => null,
-    'connections.progress': async () => null,
-    'connections.cancel': async () => null,
     'rollout.start': async () => null,
     'rollout.control': async () => null,
     'connections.probe': async ({ settings }) => ({

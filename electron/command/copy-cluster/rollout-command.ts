@@ -200,11 +200,11 @@ async function startAndFollow(
 /** Asks the gateway for the changes, and shows its progress meanwhile. Ctrl C cancels it. */
 async function compare(source: RequestInput<'rollout.compare'>, { bridge, interrupted, output }: RolloutParts) {
   const of = 'rollout.compare';
-  void interrupted.then(() => bridge.request('connection.cancel', { of }));
+  void interrupted.then(() => bridge.request('work.cancel', { of }));
 
   let isOver = false;
   const timer = setInterval(() => {
-    void bridge.request('connection.progress', { of }).then((answer) => {
+    void bridge.request('work.progress', { of }).then((answer) => {
       if (!isOver && answer.ok && answer.value !== null) output.progress(`${answer.value}. Ctrl C cancels.`);
     });
   }, 500);

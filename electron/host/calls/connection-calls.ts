@@ -44,7 +44,7 @@ export interface StartedLab extends LabFolder {
   readonly isNew: boolean;
 }
 
-export function connectionCalls(options: ConnectionCallOptions): CallGroup<'connections'> {
+export function connectionCalls(options: ConnectionCallOptions): CallGroup<'connections' | 'work'> {
   const { book, isLab, isRollingOut, onChanged, startLab, network = realNetwork } = options;
   const refuseDuringRollout = (name: string): void => {
     if (isRollingOut(name))
@@ -98,11 +98,7 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
       readFrom(book, name, (settings, secrets) => readDeployedTask(settings, secrets, id)),
     'connections.influx': ({ name }) => readFrom(book, name, readInfluxAddress),
     ...influxLoginCalls(book),
-    'connections.progress': async ({ name }) => running.progress(name),
-    'connections.cancel': async ({ name }) => {
-      running.cancel(name);
-      return null;
-    },
+    ...running.calls,
     'connections.account': async () => accountName(),
     'connections.export': async ({ names }) => ({ text: book.export(names) }),
     'connections.read': async ({ text }) => {

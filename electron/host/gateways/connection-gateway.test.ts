@@ -178,8 +178,8 @@ it('a comparison reports its progress, and stops reading when it is cancelled', 
   let progress: Promise<unknown> | undefined;
   large.onRequest = (_method, path) => {
     if (path === '/tasks/t0') {
-      progress = ask('connection.progress', { of });
-      void ask('connection.cancel', { of });
+      progress = ask('work.progress', { of });
+      void ask('work.cancel', { of });
     }
     return null;
   };

@@ -229,6 +229,7 @@ export class ConnectionGateway implements WireServer {
     return {
       ...this.backtestCalls(),
       ...this.terminals.calls,
+      ...this.running.calls,
       'project.browse': browse,
       'project.export': ({ dir }) => exportFrom(this.reached().reached[0]?.api, dir, null),
       'lab.past': async () => [],
@@ -261,11 +262,6 @@ export class ConnectionGateway implements WireServer {
       },
       'rollout.control': async ({ order }) => {
         this.rollouts.control(order);
-        return null;
-      },
-      'connection.progress': async ({ of }) => this.running.progress(of),
-      'connection.cancel': async ({ of }) => {
-        this.running.cancel(of);
         return null;
       },
       'connection.readLog': async (reading) => {
@@ -332,7 +328,7 @@ export class ConnectionGateway implements WireServer {
   }
 
   /** A cancelled comparison is incomplete, so its result is never returned. */
-  private compare<T>(name: RequestInput<'connection.cancel'>['of'], run: (work: LongWork) => Promise<T>): Promise<T> {
+  private compare<T>(name: 'align.compare' | 'rollout.compare', run: (work: LongWork) => Promise<T>): Promise<T> {
     return this.running.run(name, async (work) => {
       await this.untilKnown();
 

@@ -104,13 +104,11 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
 function useProgress(name: string, isWorking: boolean): string | null {
   const { window: link } = useTabs();
   const [progress, setProgress] = useState<string | null>(null);
-  useEffect(() => () => void link.request('connections.cancel', { name }), [link, name]);
+  useEffect(() => () => void link.request('work.cancel', { of: name }), [link, name]);
   useEffect(() => {
     if (!isWorking) return undefined;
     const timer = setInterval(() => {
-      void link
-        .request('connections.progress', { name })
-        .then((answer) => setProgress(answer.ok ? answer.value : null));
+      void link.request('work.progress', { of: name }).then((answer) => setProgress(answer.ok ? answer.value : null));
     }, 500);
     return () => clearInterval(timer);
   }, [link, name, isWorking]);

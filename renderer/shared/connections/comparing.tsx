@@ -4,7 +4,7 @@ import { Button } from '../../ui/button.tsx';
 import { LoadingPanel } from '../../ui/panels.tsx';
 import { useLab } from '../app/lab-context.tsx';
 
-interface ComparingProps extends RequestInput<'connection.progress'> {
+interface ComparingProps extends RequestInput<'work.progress'> {
   readonly what: string;
 }
 
@@ -14,17 +14,17 @@ export function Comparing({ of, what }: ComparingProps): ReactElement {
   const [progress, setProgress] = useState<string | null>(null);
   useEffect(() => {
     const timer = setInterval(() => {
-      void bridge.request('connection.progress', { of }).then((answer) => setProgress(answer.ok ? answer.value : null));
+      void bridge.request('work.progress', { of }).then((answer) => setProgress(answer.ok ? answer.value : null));
     }, 500);
     return () => {
       clearInterval(timer);
-      void bridge.request('connection.cancel', { of });
+      void bridge.request('work.cancel', { of });
     };
   }, [bridge, of]);
   return (
     <div>
       <LoadingPanel what={what} note={progress === null ? '' : `${progress}.`} />
-      <Button className="ml-[18px]" onClick={() => void bridge.request('connection.cancel', { of })}>
+      <Button className="ml-[18px]" onClick={() => void bridge.request('work.cancel', { of })}>
         Cancel
       </Button>
     </div>
