@@ -3,10 +3,7 @@ import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import { systemAuthorities } from '../watch/authorities.ts';
 import type { Access } from '../watch/http-call.ts';
-import { loginUrlsOf, type ConnectionSecrets, type ConnectionSettings } from '../contract/connections.ts';
-
-/** Where to connect instead of the member's own address. Null means a direct connection. */
-export type Detour = { readonly socketPath: string } | { readonly host: string; readonly port: number } | null;
+import { loginUrlsOf, type ConnectionSecrets, type ConnectionSettings, type Detour } from '../contract/connections.ts';
 
 /** A connection's TLS settings, with the key of its client certificate. */
 export type Certificates = Pick<ConnectionSettings, 'ca' | 'certificate' | 'skipVerify'> &

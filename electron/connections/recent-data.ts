@@ -2,7 +2,8 @@
 import { err, type Result } from '../../member/base/errors/result.ts';
 import { chooseInflux, type InfluxAccess, type InfluxSource } from '../deploy/server/influx-access.ts';
 import { askInflux, withoutLogin, type AskInflux } from '../watch/subscriptions.ts';
-import { agentFor, type Detour } from './access.ts';
+import { agentFor } from './access.ts';
+import type { Detour } from '../contract/connections.ts';
 
 /**
  * Connects to the cluster's InfluxDB, runs `read`, and disconnects. `used` is what a member says. It reveals only

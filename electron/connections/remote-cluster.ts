@@ -20,10 +20,11 @@ import {
   type ConnectionSettings,
   type FoundMember,
   type ProbeReport,
+  type Detour,
 } from '../contract/connections.ts';
 import type { ConnectionState, LabMember } from '../contract/state.ts';
 import { isTransientError, pollingClient, retryingClient } from '../watch/api-transport.ts';
-import { accessTo, settingsFor, type Detour } from './access.ts';
+import { accessTo, settingsFor } from './access.ts';
 import { ForeignTopics } from './foreign-topics.ts';
 import { nameFor } from './member-names.ts';
 import { probe } from './probe/probe.ts';

@@ -160,6 +160,9 @@ const taskVersion = z.object({
   vars: z.record(z.string(), z.unknown()),
 });
 
+/** Where to connect instead of the member's own address. Null means a direct connection. */
+export type Detour = { readonly socketPath: string } | { readonly host: string; readonly port: number } | null;
+
 /** The result of a check that runs before anything in the cluster is changed. */
 export const rolloutCheck = z.object({
   of: z.enum(['merge', 'script', 'original', 'database', 'data', 'load', 'file', 'alerts']),

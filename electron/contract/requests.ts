@@ -88,7 +88,7 @@ const testPoint = z.object({
   fields: z.record(z.string(), z.union([z.number(), z.string(), z.boolean()])),
 });
 
-const testInput = z.object({
+export const testInput = z.object({
   /** A write without a place goes to the task's first database. */
   writes: z.array(z.object({ place: z.object({ db: z.string(), rp: z.string() }).nullable(), lines: z.string() })),
   queries: z.array(z.string()),

@@ -3,7 +3,7 @@ import type { ProjectRequest } from '../../member/api/project.ts';
 import { getCluster, type ClusterBody } from '../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { isWarningCode, warningKinds } from '../../member/health/warnings/warnings.ts';
-import type { Programs } from '../system/programs.ts';
+import type { JobPrograms } from '../system/jobs/start-program.ts';
 import { withLeftOverTasks } from './checks/left-over-tasks.ts';
 import {
   checkRollout,
@@ -43,9 +43,9 @@ export type Plan = ProjectPlan &
 export async function readPlanSource(
   { dir, environment, prunes }: PlanOrder,
   request: ProjectRequest,
-  programs: Pick<Programs, 'scriptFiles'>,
+  programs: JobPrograms,
 ): Promise<Result<PlanSource, string>> {
-  const read = await readProjectOnce(programs.scriptFiles, { ...request, dir, environment: environment ?? undefined });
+  const read = await readProjectOnce(programs, { ...request, dir, environment: environment ?? undefined });
   if (!read.ok) return err(`${dir} can't be read as a project: ${read.error}`);
 
   const project = read.value;
@@ -64,7 +64,7 @@ export async function readPlanSource(
 export async function preparePlan(
   source: PlanSource,
   reached: readonly ReachedMember[],
-  programs: Pick<Programs, 'checkScripts' | 'backtest'>,
+  programs: JobPrograms,
   work: LongWork | undefined,
   influx: InfluxAccess,
 ): Promise<Result<Plan, string>> {
@@ -87,7 +87,7 @@ export async function preparePlan(
   if (!checked.ok) return checked;
 
   const audited = source.triesAll === true ? source.entries.map(({ authored }) => authored).filter(isTask) : [];
-  const unchanged = await tryUnchanged(new Set(audited.map(({ id }) => id)), checked.value, programs.backtest, order);
+  const unchanged = await tryUnchanged(new Set(audited.map(({ id }) => id)), checked.value, programs, order);
   if (!unchanged.ok) return unchanged;
 
   const sideload = await compareSideloads(sideloads, reached);

@@ -1,61 +1,37 @@
-/** Runs backtests in a child process, for labs, connections and the command line. Ending the process cancels one. */
-import { spawn } from 'node:child_process';
-import { createInterface } from 'node:readline';
-import type { z } from 'zod';
-import {
-  backtestEstimate,
-  backtestNotice,
-  backtestSample,
-  type BacktestJob,
-  type BacktestNotice,
-  type ProjectJob,
-} from '../../member/api/backtest.ts';
-import { trialResults, type TrialJob } from '../../member/api/trial.ts';
-import { parseJson } from '../../member/base/files/text-checks.ts';
-import type { Detour } from '../connections/access.ts';
-import { runForOutput } from '../lab/processes/run-program.ts';
-import { childEnvironment } from '../system/child-environment.ts';
+/** Runs backtests as jobs, for labs, connections and the command line. */
+import type { BacktestNotice } from '../../member/api/backtest.ts';
+import type { HostAdditions, JobInput, JobName, JobOutput } from '../contract/jobs.ts';
+import { runJob } from '../system/jobs/job-runner.ts';
+import type { JobPrograms } from '../system/jobs/start-program.ts';
 import type { CallGroup } from './calls/call-group.ts';
 import { HostFailure } from './host-failure.ts';
 import { ViewProgram } from './rule-views.ts';
 
 /** The last notice is `done` or `failed`. Returns a function that cancels the backtest, after which no notice comes. */
 export function followBacktest(
-  program: string,
-  job: BacktestJob | ProjectJob,
+  programs: JobPrograms,
+  job: JobInput<'backtest'>,
   listener: (notice: BacktestNotice) => void,
 ): () => void {
-  const child = spawn(process.execPath, [program], { env: childEnvironment(), windowsHide: true });
-  let [isOver, complaint] = [false, ''];
+  const over = new AbortController();
   const tell = (notice: BacktestNotice): void => {
-    if (isOver) return;
-    isOver = notice.kind === 'done' || notice.kind === 'failed';
+    if (over.signal.aborted) return;
+    if (notice.kind === 'done' || notice.kind === 'failed') over.abort();
     listener(notice);
   };
-  createInterface({ input: child.stdout }).on('line', (line) => {
-    // A process that is killed may leave half a line. `close` then reports the failure.
-    const notice = parseJson(line);
-    if (notice.ok) tell(notice.value as BacktestNotice);
+
+  void runJob(programs, 'backtest', job, { signal: over.signal, onProgress: tell }).then((result) => {
+    if (result.ok) return;
+    const { code, message } = result.error;
+    tell({ kind: 'failed', message: code === 'refused' ? message : `the backtest ended early. ${message}` });
   });
-  child.stderr.on('data', (chunk: Buffer) => (complaint = (complaint + chunk.toString()).slice(0, 500)));
-  child.on('error', ({ message }) => tell({ kind: 'failed', message }));
-  child.on('close', () => tell({ kind: 'failed', message: `the backtest ended early. ${complaint}`.trim() }));
-  // If the program exits before it has read the job, `close` reports that.
-  child.stdin.on('error', () => undefined);
-  child.stdin.end(JSON.stringify(job));
-  return () => {
-    isOver = true;
-    child.kill();
-  };
+  return () => over.abort();
 }
 
-/** What the host adds to a job for this InfluxDB: the way to it, or the project with the files for `sideload`. */
-type Additions = (influx: string) => Promise<{ readonly detour?: Detour; readonly project?: string | undefined }>;
-
 export function backtestCalls(
-  program: string,
-  additions: Additions,
-  views = new ViewProgram(program),
+  programs: JobPrograms,
+  additions: (influx: string) => Promise<HostAdditions>,
+  views = new ViewProgram(programs),
 ): CallGroup<'backtest'> {
   const whole = async <Job extends { readonly influx: string }>(job: Job): Promise<Job> => ({
     ...(await additions(job.influx)),
@@ -63,10 +39,9 @@ export function backtestCalls(
   });
 
   return {
-    'backtest.sample': async (job) => answerOf([program], await whole(job), backtestSample),
-    'backtest.estimate': async (job) => answerOf([program, '--estimate'], await whole(job), backtestEstimate),
-    'backtest.trial': async (job) =>
-      answerOf([program], await whole({ ...job, matches: [], places: [] }), trialResults),
+    'backtest.sample': async (job) => outputOf(programs, 'sample', await whole(job)),
+    'backtest.estimate': async (job) => outputOf(programs, 'estimate', await whole(job)),
+    'backtest.trial': async (job) => outputOf(programs, 'trial', await whole({ ...job, matches: [], places: [] })),
     'backtest.sight': (job) => views.ask(job, () => additions(job.influx)),
     'backtest.withdraw': async ({ ticket }) => {
       views.withdraw(ticket);
@@ -75,11 +50,12 @@ export function backtestCalls(
   };
 }
 
-async function answerOf<T>(words: readonly string[], job: BacktestJob | TrialJob, schema: z.ZodType<T>): Promise<T> {
-  const printed = await runForOutput(words, job);
-  if (!printed.ok) throw new HostFailure('unknown', printed.error);
-  const answer: unknown = JSON.parse(printed.value);
-  const notice = backtestNotice.safeParse(answer).data;
-  if (notice?.kind === 'failed') throw new HostFailure('refused', notice.message);
-  return schema.parse(answer);
+async function outputOf<Name extends JobName>(
+  programs: JobPrograms,
+  name: Name,
+  input: JobInput<Name>,
+): Promise<JobOutput<Name>> {
+  const result = await runJob(programs, name, input);
+  if (result.ok) return result.value;
+  throw new HostFailure(result.error.code === 'refused' ? 'refused' : 'unknown', result.error.message);
 }

@@ -59,7 +59,7 @@ export function createHost(options: HostOptions): Host {
     ...terminalCalls(lab, terminals),
     ...testCalls(lab),
     ...projectCalls(lab),
-    ...backtestCalls(lab.programs.backtest, async () => ({ project: lab.project.state?.dir })),
+    ...backtestCalls(lab.programs, async () => ({ project: lab.project.state?.dir })),
   };
   // Close the terminals when the lab stops. The members they talk to are gone, and the lab's watchdog
   // would kill the shells anyway.

@@ -11,13 +11,13 @@ const program = `let count = 0;
 require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
   const { task } = JSON.parse(line).draft;
   const cause = task === 'timeout' ? 'unreachable' : 'script';
-  if (task !== 'endless') console.log(JSON.stringify({ kind: 'failed', cause, message: String(++count) }));
+  if (task !== 'endless') console.log(JSON.stringify({ kind: 'output', value: { kind: 'failed', cause, message: String(++count) } }));
 });`;
 
 function start() {
   const dir = mkdtempSync(join(tmpdir(), 'views-'));
-  writeFileSync(join(dir, 'program.cjs'), program);
-  const views = new ViewProgram(join(dir, 'program.cjs'), { otherRuleMs: 1, sameRuleMs: 1 });
+  writeFileSync(join(dir, 'backtest.js'), program);
+  const views = new ViewProgram({ jobs: dir }, { otherRuleMs: 1, sameRuleMs: 1 });
   onTestFinished(() => {
     views.close();
     rmSync(dir, { recursive: true });

@@ -1,19 +1,13 @@
-/** Runs the program that replays rules for their views. It keeps their points, and ends when no view has asked for a while. */
-import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
-import { Socket } from 'node:net';
-import { createInterface } from 'node:readline';
+/** Lets the questions of the rules' views take turns in one program, which keeps their points. */
 import { type ViewAnswer } from '../../member/base/rules/rule-view.ts';
-import { parseJson } from '../../member/base/files/text-checks.ts';
-import type { Detour } from '../connections/access.ts';
-import { childEnvironment } from '../system/child-environment.ts';
-import { viewAnswer, type ViewJob } from '../../member/api/rule-view.ts';
-
-/** What only the host may add to a job. */
-type Additions = { readonly project?: string | undefined; readonly detour?: Detour };
+import type { ViewJob } from '../../member/api/rule-view.ts';
+import type { HostAdditions } from '../contract/jobs.ts';
+import { JobRunner } from '../system/jobs/job-runner.ts';
+import type { JobPrograms } from '../system/jobs/start-program.ts';
 
 interface Question {
   readonly job: ViewJob;
-  readonly additions: () => Promise<Additions>;
+  readonly additions: () => Promise<HostAdditions>;
   readonly answer: (answer: ViewAnswer) => void;
   readonly fail: (error: unknown) => void;
   isWithdrawn: boolean;
@@ -26,25 +20,14 @@ interface Question {
 const usualGrace = { otherRuleMs: 1_000, sameRuleMs: 10_000 };
 const withdrawn: ViewAnswer = { kind: 'failed', cause: 'unread', message: 'a newer question has replaced it' };
 
-/** A visible view asks every half minute. */
-const idleMs = 120_000;
-const longestAnswerMs = 90_000;
-
-interface Running {
-  readonly child: ChildProcessWithoutNullStreams;
-  readonly lines: AsyncIterator<string, undefined>;
-}
-
 export class ViewProgram {
-  readonly #program: string;
-  #running: Running | undefined;
-  #timer: NodeJS.Timeout | undefined;
+  readonly #runner: JobRunner<'view'>;
   readonly #grace: typeof usualGrace;
   #waiting: Question[] = [];
   #current: { readonly question: Question; readonly startedMs: number; graceTimer?: NodeJS.Timeout } | undefined;
 
-  constructor(program: string, grace = usualGrace) {
-    this.#program = program;
+  constructor(programs: JobPrograms, grace = usualGrace) {
+    this.#runner = new JobRunner(programs, 'view');
     this.#grace = grace;
   }
 
@@ -64,9 +47,7 @@ export class ViewProgram {
   }
 
   close(): void {
-    clearTimeout(this.#timer);
-    this.#running?.child.kill();
-    this.#running = undefined;
+    this.#runner.close();
   }
 
   async #serve(): Promise<void> {
@@ -108,39 +89,11 @@ export class ViewProgram {
     current.graceTimer = setTimeout(() => this.close(), Math.max(0, current.startedMs + graceMs - performance.now()));
   }
 
-  async #ask(job: ViewJob & Additions): Promise<ViewAnswer> {
-    const { child, lines } = (this.#running ??= this.#start());
-    this.#closeAfter(longestAnswerMs);
-    child.stdin.write(`${JSON.stringify(job)}\n`);
+  async #ask(job: ViewJob & HostAdditions): Promise<ViewAnswer> {
+    const answer = await this.#runner.run(job);
+    if (answer.ok) return answer.value;
 
-    // A process that is killed may leave half a line.
-    const answer = parseJson((await lines.next()).value ?? '');
-    if (!answer.ok) {
-      this.close();
-      return { kind: 'failed', cause: 'refused', message: 'the replay has ended without an answer' };
-    }
-
-    this.#closeAfter(idleMs);
-    return viewAnswer.parse(answer.value);
-  }
-
-  #closeAfter(ms: number): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.close(), ms).unref();
-  }
-
-  #start(): Running {
-    const child = spawn(process.execPath, [this.#program, '--sight'], { env: childEnvironment(), windowsHide: true });
-    const output = createInterface({ input: child.stdout });
-
-    // The end of its output reports these.
-    child.on('error', () => output.close());
-    child.stdin.on('error', () => output.close());
-    child.stderr.resume();
-
-    // It ends with its input, so it need not keep the host from ending.
-    child.unref();
-    for (const pipe of child.stdio) if (pipe instanceof Socket) pipe.unref();
-    return { child, lines: output[Symbol.asyncIterator]() };
+    const message = answer.error.code === 'refused' ? answer.error.message : 'the replay has ended without an answer';
+    return { kind: 'failed', cause: 'refused', message };
   }
 }

@@ -49,8 +49,7 @@ export function labStreams(lab: Lab, terminals: Terminals): Omit<StreamSources, 
       (member, listener) => lab.activity.followLog(member, listener),
     ),
     project: (_nothing, listener) => lab.project.follow(listener),
-    backtest: (job, listener) =>
-      followBacktest(lab.programs.backtest, { ...job, project: lab.project.state?.dir }, listener),
+    backtest: (job, listener) => followBacktest(lab.programs, { ...job, project: lab.project.state?.dir }, listener),
     terminal: (id, listener) => terminals.follow(id, listener),
     film: (since, listener) => {
       const batch = new Batch<string>((texts) => listener(texts.join('')));

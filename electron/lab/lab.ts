@@ -83,7 +83,7 @@ export class Lab implements LabCore {
       commands: [],
     });
 
-    this.project = new LabProject(this, setup.programs.scriptFiles);
+    this.project = new LabProject(this, setup.programs);
     this.exercise = exercise && new LabExercise(this, exercise);
   }
 

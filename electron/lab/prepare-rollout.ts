@@ -49,7 +49,7 @@ interface Prepared extends Omit<CheckedRollout, 'alerts' | 'routes'>, Pick<Rollo
 
 interface Source {
   readonly lab: LabFolder;
-  readonly programs: Pick<Programs, 'resources' | 'checkScripts' | 'backtest' | 'scriptFiles'>;
+  readonly programs: Pick<Programs, 'resources' | 'jobs'>;
   readonly connection: string;
   /** Where the cluster's last rollout is kept. */
   readonly lastFile: string;
@@ -95,7 +95,7 @@ async function prepareProject(
 ): Promise<Result<Prepared, string>> {
   const { lab, programs, lastFile, work, order } = source;
   const { environment = null, prunes = false, isCommand = false } = order;
-  const read = await readProjectOnce(programs.scriptFiles, { dir });
+  const read = await readProjectOnce(programs, { dir });
   if (!read.ok) return read;
 
   const { environments } = read.value;

@@ -6,14 +6,8 @@ export interface Programs {
   readonly kapacitord: string;
   readonly kapacitor: string;
   readonly kapacitorctl: string;
-  readonly scriptTests: string;
-  /** The program that replays recorded data through scripts. */
-  readonly replay: string;
-  /** The program that compiles scripts before a rollout. */
-  readonly checkScripts: string;
-  /** The program that checks and formats files, reads projects and serves editors. */
-  readonly scriptFiles: string;
-  readonly backtest: string;
+  /** The folder with the programs of the jobs. */
+  readonly jobs: string;
   /** The program that keeps a lab's points, and answers its queries. */
   readonly labStore: string;
   readonly lab: string;
@@ -46,11 +40,7 @@ function programsIn(root: string): Programs {
     kapacitord: join(dist, 'member/kapacitord.js'),
     kapacitor: join(dist, 'member/kapacitor.js'),
     kapacitorctl: join(dist, 'member/kapacitorctl.js'),
-    scriptTests: join(dist, 'member/script-tests.js'),
-    replay: join(dist, 'member/replay-recording.js'),
-    checkScripts: join(dist, 'member/check-scripts.js'),
-    scriptFiles: join(dist, 'member/script-files.js'),
-    backtest: join(dist, 'member/backtest.js'),
+    jobs: join(dist, 'member'),
     labStore: join(dist, 'member/lab-store.js'),
     lab: join(dist, 'lab/kapacitor-lab.js'),
     watchdog: join(dist, 'lab/watchdog.js'),

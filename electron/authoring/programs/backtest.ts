@@ -1,19 +1,5 @@
 #!/usr/bin/env node
-/**
- * Runs a backtest for `kapacitor-lab` and the window, which don't include the task engine. It reads the job from
- * standard input, so that no password appears in the list of processes, and prints one notice per line. A job with
- * `tags` asks for a sample of the data instead, and `--estimate` for its size. One with `folder` runs a whole project.
- * One with `matches` tries a plan's changes on the recent data, and one with `windows` says what those select.
- * One with `step` reads production's data for a copy.
- * With `--sight`, each line is a question of a rule's view, and gets one line as its answer.
- */
-import type { AgentOptions } from 'node:https';
-import { createInterface } from 'node:readline';
-import { text } from 'node:stream/consumers';
-import type { BacktestJob, ProjectJob, SampleJob } from '../../../member/api/backtest.ts';
-import type { FollowJob } from '../../../member/api/follow.ts';
-import type { ViewAnswer } from '../../../member/base/rules/rule-view.ts';
-import type { ReachJob, TrialJob } from '../../../member/api/trial.ts';
+/** The program for the jobs that read InfluxDB: backtests, trials, a copy's data and the views of rules. */
 import { backtest, backtestSample, estimate } from '../io/backtest/backtest.ts';
 import { followRound } from '../io/backtest/follow.ts';
 import { InfluxReader } from '../io/backtest/influx-reader.ts';
@@ -21,71 +7,52 @@ import { RecentPoints } from '../io/backtest/recent-points.ts';
 import { runTrials } from '../io/backtest/trial.ts';
 import { windowReach } from '../io/backtest/window-reach.ts';
 import { backtestProject } from '../io/project-run/backtest-project.ts';
-import { RuleViews, type ProgramViewJob } from '../io/rule-view/rule-views.ts';
-import { errorText } from '../../../member/base/errors/error-text.ts';
+import { RuleViews } from '../io/rule-view/rule-views.ts';
 import { tuneRuntime } from '../../../member/daemon/tune-runtime.ts';
 import { systemAuthorities } from '../../../member/io/outgoing/authorities.ts';
+import type { HostAdditions } from '../../contract/jobs.ts';
+import { serveJob, type JobHandlers } from './serve-job.ts';
 
-function print(value: unknown): void {
-  process.stdout.write(`${JSON.stringify(value)}\n`);
-}
-
-/** Only the host sets `detour`, for a connection through SSH. */
-type Reached = {
+interface InfluxSource extends HostAdditions {
   readonly influx?: string | undefined;
   readonly skipVerify: boolean;
-  readonly detour?: AgentOptions | null;
-};
+}
 
-function readerFor({ influx = '', skipVerify, detour }: Reached, silenceLimitMs?: number): InfluxReader {
+/** A trial's queries are small, and a plan can do without them. */
+const smallQuerySilenceMs = 30_000;
+const viewSilenceMs = 15_000;
+
+async function withInflux<T>(
+  { influx = '', skipVerify, detour }: InfluxSource,
+  work: (influx: InfluxReader) => Promise<T>,
+  silenceLimitMs?: number,
+): Promise<T> {
   const tls = () => systemAuthorities.addedTo({ rejectUnauthorized: !skipVerify });
-  return new InfluxReader(influx, tls, silenceLimitMs, detour ?? {});
-}
-
-async function serveViews(): Promise<void> {
-  const views = new RuleViews();
-
-  for await (const line of createInterface({ input: process.stdin })) {
-    const job = JSON.parse(line) as ProgramViewJob;
-    let influx: InfluxReader | undefined;
-    try {
-      influx = readerFor(job, 15_000);
-      print(await views.answer(job, influx));
-    } catch (error) {
-      print({ kind: 'failed', cause: 'refused', message: errorText(error) } satisfies ViewAnswer);
-    } finally {
-      influx?.close();
-    }
-  }
-}
-
-async function main(): Promise<void> {
-  if (process.argv.includes('--sight')) return serveViews();
-
-  const job = JSON.parse(await text(process.stdin)) as
-    | BacktestJob
-    | SampleJob
-    | ProjectJob
-    | TrialJob
-    | ReachJob
-    | FollowJob;
-  if ('windows' in job && job.influx === undefined) return print(await windowReach(job, undefined));
-  // A trial's queries are small, and a plan can do without them.
-  const influx = readerFor(job, 'step' in job || 'matches' in job || 'windows' in job ? 30_000 : undefined);
+  const reader = new InfluxReader(influx, tls, silenceLimitMs, detour);
   try {
-    if ('folder' in job) for await (const notice of backtestProject(job, influx)) print(notice);
-    else if ('step' in job) print(await followRound(job, influx));
-    else if ('matches' in job) print(await runTrials(job, influx));
-    else if ('windows' in job) print(await windowReach(job, new RecentPoints(influx, job.toMs, 0)));
-    else if ('tags' in job) print(await backtestSample(job, influx));
-    else if (process.argv.includes('--estimate')) print(await estimate(job, influx));
-    else for await (const notice of backtest(job, influx)) print(notice);
+    return await work(reader);
   } finally {
-    influx.close();
+    reader.close();
   }
 }
+
+const views = new RuleViews();
 
 tuneRuntime();
-// If the program that asked has ended, nobody needs the rest.
-process.stdout.on('error', () => process.exit(1));
-main().catch((error: unknown) => print({ kind: 'failed', message: errorText(error) }));
+serveJob({
+  backtest: (job, report) =>
+    withInflux(job, async (influx) => {
+      const notices = 'folder' in job ? backtestProject(job, influx) : backtest(job, influx);
+      for await (const notice of notices) report(notice);
+      return null;
+    }),
+  sample: (job) => withInflux(job, (influx) => backtestSample(job, influx)),
+  estimate: (job) => withInflux(job, (influx) => estimate(job, influx)),
+  trial: (job) => withInflux(job, (influx) => runTrials(job, influx), smallQuerySilenceMs),
+  reach: (job) =>
+    job.influx === undefined
+      ? windowReach(job, undefined)
+      : withInflux(job, (influx) => windowReach(job, new RecentPoints(influx, job.toMs, 0)), smallQuerySilenceMs),
+  follow: (job) => withInflux(job, (influx) => followRound(job, influx), smallQuerySilenceMs),
+  view: (job) => withInflux(job, (influx) => views.answer(job, influx), viewSilenceMs),
+} satisfies JobHandlers<'backtest'>);

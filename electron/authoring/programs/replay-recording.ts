@@ -9,25 +9,13 @@ import { errorText } from '../../../member/base/errors/error-text.ts';
 import { formatRfc3339, parseRfc3339 } from '../../../member/base/time/rfc3339.ts';
 import type { WireValue } from '../../../member/base/values/wire-value.ts';
 import { onOneLine, print } from '../../../member/base/commands/terminal-text.ts';
-import type { Dbrp } from '../../../member/pipeline/task-types.ts';
+import type { ReplayJob } from '../../contract/jobs.ts';
 import { firedEvents } from '../preview/fired-events.ts';
 import type { PreviewAlert } from '../preview/outcome.ts';
 import { preview } from '../preview/preview.ts';
 import { jsonVars } from '../../../member/tasks/json-vars.ts';
 import { compareAlerts, longestWindow, type ComparedAlerts } from '../backtest/compare-alerts.ts';
-import type { RecordedData } from '../../../member/tasks/recordings/recorded-data.ts';
 import { alertsIn, testLimits } from '../script-tests/run-test.ts';
-
-interface ReplayJob {
-  readonly task: string;
-  readonly dbrps: readonly Dbrp[];
-  readonly vars: WireValue;
-  readonly script: string;
-  /** The edited script to compare with the task's own script. If null, only the task's own script is run. */
-  readonly edited: string | null;
-  readonly data: Pick<RecordedData, 'writes' | 'queries'> & { readonly from: string | null };
-  readonly isJson: boolean;
-}
 
 async function main(): Promise<void> {
   const job = JSON.parse(await text(process.stdin)) as ReplayJob;
@@ -46,7 +34,7 @@ async function main(): Promise<void> {
 }
 
 function play({ task, dbrps, vars: json, data }: ReplayJob, script: string): readonly PreviewAlert[] {
-  const vars = jsonVars(json);
+  const vars = jsonVars(json as WireValue);
   if (!vars.ok) throw new Error(vars.error);
   const writes = data.writes.map(({ db, rp, lines }) => ({ place: { db, rp }, points: lines }));
   const recorded = data.queries.length === 0 ? {} : { recorded: data.queries };

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
  * Works on script files for `kapacitor-lab` and the window, which don't include the language. The first argument is
- * the job: `check`, `fmt`, `lsp`, or `project`, which answers each folder that its parent sends with that folder's files.
+ * `check`, `fmt` or `lsp`, unless the program is started for the job that reads projects.
  */
 import fs from 'node:fs';
 import { text } from 'node:stream/consumers';
@@ -19,8 +19,8 @@ import { serveLanguage } from '../io/language-server/language-server.ts';
 import { checkFiles, filesBelow, type FoundFile } from '../io/project/check-files.ts';
 import { projectFor } from '../io/project/project-order.ts';
 import { ignoredLines } from '../../../member/api/ignored-lines.ts';
-import type { ProjectOrder } from '../../../member/api/project.ts';
 import { endWhenCutOff } from '../../../member/cli/client/cut-off.ts';
+import { isStartedForJob, serveJob, type JobHandlers } from './serve-job.ts';
 import { tuneForShortRun } from './short-run.ts';
 
 // Editors add options of their own, such as --stdio.
@@ -101,10 +101,18 @@ async function format(): Promise<number> {
   return code;
 }
 
+const fileJobs: JobHandlers<'script-files'> = {
+  readProject(order) {
+    const project = projectFor(order);
+    if (!project.ok) throw new Error(project.error);
+    return project.value;
+  },
+};
+
 async function main(): Promise<number | undefined> {
   if (job === 'check') return check();
   if (job === 'fmt') return format();
-  if (job === 'project') process.on('message', (order: ProjectOrder) => process.send?.(projectFor(order)));
+  if (isStartedForJob) serveJob(fileJobs);
   else serveLanguage(createConnection(process.stdin, process.stdout), target);
   return undefined;
 }

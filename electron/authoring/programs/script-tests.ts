@@ -1,11 +1,8 @@
 #!/usr/bin/env node
 /**
- * Runs the tests in a folder or file. `test-command.ts` declares its options, and passes them as `--name=value`. With `--current`,
- * standard input has the `CurrentScripts` as JSON. `kapacitor-lab test` runs this as a separate program, because the
- * lab's own program does not include the task engine. The exit status is 0 if all tests passed, otherwise 1.
- * `script-tests.js TEST --data` prints one test's data instead, for a rule's view.
+ * Runs the tests in a folder or file for `kapacitor-lab test`. `test-command.ts` declares its options, and passes them as
+ * `--name=value`. The exit status is 0 if all tests passed, otherwise 1. The program also serves `test-jobs.ts`.
  */
-import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { errorText } from '../../../member/base/errors/error-text.ts';
@@ -19,7 +16,6 @@ import {
   folderStamp,
   hasPassed,
   projectAround,
-  readTest,
   runTestsIn,
   type CurrentScripts,
   type FinishedTest,
@@ -30,7 +26,9 @@ import { updateTest } from '../io/script-tests/update-file.ts';
 import type { TestAlert } from '../script-tests/script-test.ts';
 import { pointText, type TestPoint } from '../script-tests/test-points.ts';
 import { endWhenCutOff } from '../../../member/cli/client/cut-off.ts';
+import { isStartedForJob, serveJob } from './serve-job.ts';
 import { tuneForShortRun } from './short-run.ts';
+import { resultOf, testJobs, warnSkipped } from './test-jobs.ts';
 
 const { values, positionals } = parseArgs({ strict: false, allowPositionals: true });
 const [environment, junit] = [values['env'], values['junit']].map((value) =>
@@ -40,9 +38,6 @@ const [path = '.'] = positionals;
 const watchEveryMs = 300;
 
 async function main(): Promise<number> {
-  if (values['data'] === true) return printData(path);
-  if (values['current'] === true) return runAll(path, JSON.parse(await text(process.stdin)) as CurrentScripts);
-
   const selection = selectTests(path);
   if (!selection.ok) throw new Error(selection.error);
   const { folder, ...filter } = selection.value;
@@ -72,8 +67,7 @@ async function runAll(folder: string, current: CurrentScripts): Promise<number> 
       values['json'] === true ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test) + warningsOf(test),
     );
   }
-  if (tests.length === 0 && values['current'] !== true)
-    throw new Error(`there are no tests in ${path}: test file names must end with .test.yml`);
+  if (tests.length === 0) throw new Error(`there are no tests in ${path}: test file names must end with .test.yml`);
   const failed = tests.filter(({ result }) => !hasPassed(result)).length;
   if (junit !== undefined) await replaceNamedFile(junit, junitReport(tests, textOf));
   if (values['json'] !== true)
@@ -130,28 +124,8 @@ function printCoverage(folder: string, tests: readonly FinishedTest[]): boolean 
   return gaps.length === 0;
 }
 
-/** The data is sent to the window in one message. */
-const dataLimit = 10_000_000;
-
-async function printData(file: string): Promise<number> {
-  const read = await readTest(file);
-  if (!read.ok) throw new Error(read.error);
-  const {
-    test,
-    content: { writes, queries },
-  } = read.value;
-  const json = JSON.stringify({ writes, queries, vars: test.vars, restMs: Number(test.restNs / 1_000_000n) });
-  if (json.length > dataLimit) throw new Error(`this test has more than ${dataLimit / 1e6} MB of data`);
-  print(process.stdout, json);
-  return 0;
-}
-
 function complain(error: unknown): void {
   print(process.stderr, `kapacitor-lab: ${errorText(error)}\n`);
-}
-
-function warnSkipped(file: string, reason: string): void {
-  print(process.stderr, `warning: ${file} is skipped, because ${reason}\n`);
 }
 
 /** The warnings of a failed test are listed with its other details. */
@@ -163,9 +137,7 @@ function warningsOf({ name, result, warnings }: FinishedTest): string {
 }
 
 function jsonOf(test: FinishedTest): object {
-  const { name, result, warnings } = test;
-  const found = result.ok ? { error: null, ...result.value } : { error: result.error };
-  return { event: 'test', time: new Date().toISOString(), name, passed: hasPassed(result), ...found, warnings };
+  return { event: 'test', time: new Date().toISOString(), ...resultOf(test) };
 }
 
 function textOf({ name, result, isOfProject }: FinishedTest): string {
@@ -205,10 +177,12 @@ function amount(count: number, noun: string): string {
 
 tuneForShortRun();
 endWhenCutOff();
-main().then(
-  (code) => (process.exitCode = code),
-  (error: unknown) => {
-    complain(error);
-    process.exitCode = 1;
-  },
-);
+if (isStartedForJob) serveJob(testJobs);
+else
+  main().then(
+    (code) => (process.exitCode = code),
+    (error: unknown) => {
+      complain(error);
+      process.exitCode = 1;
+    },
+  );

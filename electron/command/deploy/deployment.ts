@@ -207,7 +207,7 @@ async function makePlan(
     source: resolved,
     cluster,
   };
-  const windows = await checkWindows(planned, influx, programs.backtest, order.isStrict);
+  const windows = await checkWindows(planned, influx, programs, order.isStrict);
   return windows.ok ? ok({ ...planned, windows: windows.value }) : windows;
 }
 

@@ -113,7 +113,7 @@ async function backtestScript(order: BacktestOrder, range: Range, context: Conte
   const job = await prepareScriptJob(order, range, context);
   if (!job.ok) return job;
 
-  const report = await runJob(job.value, context);
+  const report = await collectReport(job.value, context);
   if (report.reachedMs <= report.fromMs) return toResult(report);
 
   const summary = summarize(report, report.reachedMs);
@@ -143,7 +143,7 @@ async function backtestProject(order: BacktestOrder, range: Range, context: Cont
   const sentBefore = new Map<string, HandlerFigures>();
   const differences: (readonly SentDifference[])[] = [];
 
-  const report = await runJob(job, context, ({ handlers = [], against: other }) => {
+  const report = await collectReport(job, context, ({ handlers = [], against: other }) => {
     addUp(sent, handlers);
     addUp(sentBefore, other?.handlers ?? []);
     differences.push(other?.differences ?? []);
@@ -194,7 +194,7 @@ async function resolveInfluxAddress(
   if (influx !== undefined) return ok(influx);
 
   const place = isFolder(script) ? { dir: script } : { file: resolve(script) };
-  const read = await readProjectOnce(programs.scriptFiles, { ...place, environment });
+  const read = await readProjectOnce(programs, { ...place, environment });
   if (!read.ok) return read;
 
   if (read.value.influx !== undefined) return ok(read.value.influx);
@@ -241,7 +241,7 @@ async function readVersion(
   const hasSettings = ['yaml', 'yml', 'json'].some((ending) => existsSync(resolve(folder, `${task}.${ending}`)));
   if (!hasSettings && environment === undefined) return readLoneScript(file, task, order);
 
-  const project = await readProjectOnce(programs.scriptFiles, { file: resolve(file), environment });
+  const project = await readProjectOnce(programs, { file: resolve(file), environment });
   if (!project.ok) return project;
 
   const [projectFile] = project.value.files;
@@ -283,7 +283,7 @@ async function readComparedVersion(
 }
 
 /** Runs a job in the backtest program, and prints its progress. Ctrl C ends it with the report so far. */
-function runJob(
+function collectReport(
   job: BacktestJob | ProjectJob,
   { programs, output, interrupted }: Context,
   onProgress: (notice: BacktestNotice & { readonly kind: 'progress' }) => void = () => undefined,
@@ -291,7 +291,7 @@ function runJob(
   let report = emptyReport(job.fromMs);
 
   return new Promise<BacktestReport>((resolve) => {
-    const cancel = followBacktest(programs.backtest, job, (notice) => {
+    const cancel = followBacktest(programs, job, (notice) => {
       report = withNotice(report, notice);
       if (notice.kind === 'progress') {
         for (const change of notice.changes)

@@ -1,5 +1,5 @@
 /** `kapacitor-lab check`: lints scripts and handlers. A helper program does the work, because it has the task engine. */
-import { runInTerminal } from '../../lab/processes/run-program.ts';
+import { runInTerminal } from '../../system/jobs/run-in-terminal.ts';
 import { command } from '../command.ts';
 import { forOption, jsonFlag } from '../arguments/common-options.ts';
 import { clusterFlag, helperWords } from './helper-command.ts';
@@ -14,5 +14,5 @@ export const checkCommand = command({
   takesPaths: true,
   handsOver: true,
   read: helperWords,
-  run: ({ words }, { programs }) => runInTerminal([programs.scriptFiles, 'check', ...words]),
+  run: ({ words }, { programs }) => runInTerminal(programs, 'check', { words }),
 });

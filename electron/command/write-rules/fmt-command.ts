@@ -1,5 +1,5 @@
 /** `kapacitor-lab fmt`: formats scripts, in a helper program. */
-import { runInTerminal } from '../../lab/processes/run-program.ts';
+import { runInTerminal } from '../../system/jobs/run-in-terminal.ts';
 import { command } from '../command.ts';
 import { helperWords } from './helper-command.ts';
 import { flag } from '../arguments/options.ts';
@@ -14,5 +14,5 @@ export const fmtCommand = command({
   takesPaths: true,
   handsOver: true,
   read: helperWords,
-  run: ({ words }, { programs }) => runInTerminal([programs.scriptFiles, 'fmt', ...words]),
+  run: ({ words }, { programs }) => runInTerminal(programs, 'fmt', { words }),
 });

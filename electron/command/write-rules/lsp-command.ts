@@ -1,5 +1,5 @@
 /** `kapacitor-lab lsp`: runs the language server, in a helper program. */
-import { runInTerminal } from '../../lab/processes/run-program.ts';
+import { runInTerminal } from '../../system/jobs/run-in-terminal.ts';
 import { command } from '../command.ts';
 import { forOption } from '../arguments/common-options.ts';
 import { clusterFlag, helperWords } from './helper-command.ts';
@@ -18,5 +18,5 @@ export const lspCommand = command({
   takesPaths: true,
   handsOver: true,
   read: helperWords,
-  run: ({ words }, { programs }) => runInTerminal([programs.scriptFiles, 'lsp', ...words]),
+  run: ({ words }, { programs }) => runInTerminal(programs, 'lsp', { words }),
 });

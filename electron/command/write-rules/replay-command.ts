@@ -2,10 +2,10 @@
  * `kapacitor-lab replay`: replays a recording through a task's script and prints the resulting alerts. It can also
  * compare the alerts from two versions of the script. No alerts are sent.
  */
-import { spawn } from 'node:child_process';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import type { ReplayJob } from '../../contract/jobs.ts';
 import type { ControlClient } from '../../host/control/control-client.ts';
-import { childEnvironment } from '../../system/child-environment.ts';
+import { runInTerminal } from '../../system/jobs/run-in-terminal.ts';
 import { command, defineSyntax, type Context, type OrderOf } from '../command.ts';
 import { inLab } from '../arguments/common-options.ts';
 import { readGivenFile } from '../arguments/given-file.ts';
@@ -42,19 +42,11 @@ async function runReplay(order: ReplayOrder, context: Context): Promise<number> 
   const job = await prepareJob(client.value, order).finally(() => client.value.close());
   if (!job.ok) return refuse(job.error, output);
 
-  return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [programs.replay], {
-      stdio: ['pipe', 'inherit', 'inherit'],
-      env: childEnvironment(),
-    });
-    child.on('error', reject);
-    child.on('exit', (code) => resolve(code ?? 1));
-    child.stdin.end(JSON.stringify(job.value));
-  });
+  return runInTerminal(programs, 'replay', { input: job.value });
 }
 
 /** Collects the child process's input: the recording, the task, and the script to compare it with. */
-async function prepareJob(client: ControlClient, order: ReplayOrder): Promise<Result<object, string>> {
+async function prepareJob(client: ControlClient, order: ReplayOrder): Promise<Result<ReplayJob, string>> {
   const { compare, isJson } = order;
   const { members } = await fetchLabState(client.bridge);
   const running = members.filter(({ process }) => process === 'running').map(({ name }) => name);

@@ -7,7 +7,7 @@ import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { readTextFile } from '../../../member/base/files/text-file.ts';
 import { ruleVersion } from '../../contract/shipped-rules.ts';
 import { ruleFiles, ruleTestPaths, shippedScript } from '../../lab/data/rule-files.ts';
-import { runForOutput } from '../../lab/processes/run-program.ts';
+import { runJob } from '../../system/jobs/job-runner.ts';
 import type { Programs } from '../../system/programs.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { refuse, type Output } from '../output/output.ts';
@@ -15,7 +15,7 @@ import released from './released-rules.json' with { type: 'json' };
 import type { RuleCopy } from './rule-copies.ts';
 import { scriptFingerprint, testFingerprint, varsOf, withVars, type ReleasedRule } from './rule-fingerprints.ts';
 
-export type RulePrograms = Pick<Programs, 'resources' | 'scriptTests'>;
+export type RulePrograms = Pick<Programs, 'resources' | 'jobs'>;
 /** The texts of files, by their paths in the project. */
 type Files = Readonly<Record<string, string>>;
 
@@ -133,27 +133,18 @@ async function replaceAll(folder: string, files: Files): Promise<void> {
 }
 
 /** Runs `test --update` on these tests, in each environment too, because the shipped tests expect the default vars. */
-async function adaptTests(
-  folder: string,
-  only: readonly string[],
-  { scriptTests }: RulePrograms,
-  output: Output,
-): Promise<number> {
+async function adaptTests(folder: string, only: string[], programs: RulePrograms, output: Output): Promise<number> {
   let code = 0;
 
-  for (const name of [null, ...listEnvironments(folder)]) {
-    const words = [scriptTests, folder, '--current', '--update', '--json'];
-    if (name !== null) words.push(`--env=${name}`);
+  for (const environment of [undefined, ...listEnvironments(folder)]) {
+    const ran = await runJob(programs, 'runTests', { folder, environment, current: { only }, updates: true });
+    const where = environment === undefined ? '' : ` in ${environment}`;
+    if (!ran.ok) return refuse(`the tests could not run${where}: ${ran.error.message}`, output);
 
-    const ran = await runForOutput(words, { only });
-    const where = name === null ? '' : ` in ${name}`;
-    if (!ran.ok) return refuse(`the tests could not run${where}: ${ran.error}`, output);
-
-    for (const line of ran.value.split('\n').filter(Boolean)) {
-      const test: { event: string; name: string; passed: boolean; error: string | null } = JSON.parse(line);
-      if (test.event === 'updated')
-        output.text(`${test.name} now expects what your vars give${where}. Read its alerts.`);
-      else if (!test.passed) code = refuse(`${test.name} fails${where}: ${test.error ?? 'its alerts differ'}`, output);
+    for (const { result, isUpdated } of ran.value) {
+      const { name, passed, error } = result;
+      if (isUpdated) output.text(`${name} now expects what your vars give${where}. Read its alerts.`);
+      if (!passed) code = refuse(`${name} fails${where}: ${error ?? 'its alerts differ'}`, output);
     }
   }
   return code;

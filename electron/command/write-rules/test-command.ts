@@ -1,6 +1,6 @@
 /** `kapacitor-lab test`: runs the tests of scripts and projects, in a helper program. */
 import { err } from '../../../member/base/errors/result.ts';
-import { runInTerminal } from '../../lab/processes/run-program.ts';
+import { runInTerminal } from '../../system/jobs/run-in-terminal.ts';
 import { command } from '../command.ts';
 import { envOption, jsonFlag } from '../arguments/common-options.ts';
 import { helperWords } from './helper-command.ts';
@@ -30,5 +30,5 @@ export const testCommand = command({
     if (options.update && options.watch) return err('test takes either --update or --watch');
     return helperWords(words, options);
   },
-  run: ({ words }, { programs }) => runInTerminal([programs.scriptTests, ...words]),
+  run: ({ words }, { programs }) => runInTerminal(programs, 'test', { words }),
 });

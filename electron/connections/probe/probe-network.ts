@@ -4,7 +4,7 @@
  */
 import { lookup } from 'node:dns/promises';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
-import type { Detour } from '../access.ts';
+import type { Detour } from '../../contract/connections.ts';
 
 export interface ProbeNetwork {
   /** Rejects with the system's error, whose `code` says what failed. */

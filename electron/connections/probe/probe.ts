@@ -15,10 +15,11 @@ import type {
   ProbeReport,
   ProbeStep,
   ProbeStepName,
+  Detour,
 } from '../../contract/connections.ts';
 import { probeStepNames } from '../../contract/connections.ts';
 import { httpExchange } from '../../watch/http-call.ts';
-import { loginHeaders, tlsOptions, type Detour } from '../access.ts';
+import { loginHeaders, tlsOptions } from '../access.ts';
 import { explainFailure } from './causes.ts';
 import { connectThroughDetour, type ProbeNetwork } from './probe-network.ts';
 

@@ -6,7 +6,7 @@ import { isUnavailable } from '../../../member/api/client.ts';
 import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import { listLoaded } from '../../../member/api/routes/cluster.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
-import type { Programs } from '../../system/programs.ts';
+import type { JobPrograms } from '../../system/jobs/start-program.ts';
 import { withChecks, withDependentsBlocked, type Change, type Member, type Step } from '../change.ts';
 import { affectedTasks, isTask } from '../definition.ts';
 import { Outlines } from '../routes/outlines.ts';
@@ -40,8 +40,6 @@ interface CheckOrder extends TrialOrder {
   readonly skipsFigures?: boolean;
 }
 
-type CheckPrograms = Pick<Programs, 'checkScripts' | 'backtest'>;
-
 /** A member with its client and its definitions. */
 export type FetchedMember = ReachedMember & Member;
 
@@ -71,7 +69,7 @@ export async function readMembers(
 export async function checkRollout(
   changes: readonly Change[],
   fetched: readonly FetchedMember[],
-  programs: CheckPrograms,
+  programs: JobPrograms,
   order: CheckOrder = {},
   outlines = new Outlines(),
 ): Promise<Result<CheckedRollout, string>> {
@@ -157,14 +155,14 @@ export async function probeReplacements(
 async function checkChanges(
   changes: readonly Change[],
   members: readonly FetchedMember[],
-  programs: CheckPrograms,
+  programs: JobPrograms,
   order: TrialOrder,
   outlines: Outlines,
 ): Promise<Result<readonly Change[], string>> {
-  const scripts = await checkScripts(changes, members, programs.checkScripts);
+  const scripts = await checkScripts(changes, members, programs);
   if (!scripts.ok) return scripts;
 
-  const trials = await runTrials(changes, members, programs.backtest, order);
+  const trials = await runTrials(changes, members, programs, order);
   if (!trials.ok) return trials;
 
   const sending = await checkSending(changes, members);

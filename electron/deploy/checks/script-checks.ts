@@ -1,15 +1,17 @@
 /** Checks the new versions of definitions: whether they compile, suit an original, and read a database that is in use. */
-import { z } from 'zod';
 import { isUnavailable } from '../../../member/api/client.ts';
 import { getCluster } from '../../../member/api/routes/cluster.ts';
 import { getDebugVars } from '../../../member/api/routes/server.ts';
+import { present } from '../../../member/base/errors/assert.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
-import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
+import type { RolloutCheck } from '../../contract/connections.ts';
+import type { HandlerToCheck, JobOutput, OriginalRelease, ScriptToCheck } from '../../contract/jobs.ts';
+import type { JobPrograms } from '../../system/jobs/start-program.ts';
 import type { Change, ChecksByChange, Member } from '../change.ts';
 import { isHandler, type Definition } from '../definition.ts';
 import type { ReachedMember } from '../server/reached-member.ts';
 import { couldNotCheck } from '../server/read-failure.ts';
-import { runChecker } from './checker.ts';
+import { runCheckJob } from './check-job.ts';
 import { databaseChecks, placesReadBy, receivedPoints, scriptToCheck } from './checks.ts';
 
 /** One version that a change gives to some members. The results of its checks are collected in `checks`. */
@@ -20,29 +22,30 @@ interface Version {
   readonly checks: RolloutCheck[];
 }
 
-type OriginalRelease = '1.5' | '1.8';
-
-const checkerOutput = z.array(rolloutCheck.omit({ of: true }));
-
-/** Runs these checks for all changes. `program` is `check-scripts`, which runs in a child process. */
+/** Runs these checks for all changes. */
 export async function checkScripts(
   changes: readonly Change[],
   members: readonly (Member & ReachedMember)[],
-  program: string,
+  programs: JobPrograms,
 ): Promise<Result<ChecksByChange, string>> {
   const versions = changes.flatMap(distinctVersions);
   if (versions.length === 0) return ok(new Map());
 
   const scripts = versions.filter(({ kind }) => kind !== 'handler');
-  const compiled = await addCheckerResults(scripts, 'script', [program]);
-  if (!compiled.ok) return compiled;
+  if (scripts.length > 0) {
+    const compiled = await runCheckJob(programs, 'compile', scripts.map(scriptOf));
+    if (!compiled.ok) return compiled;
+    addResults(scripts, 'script', compiled.value);
+  }
 
   const releases = await fetchOriginalReleases(members);
   if (!releases.ok) return releases;
 
   for (const release of releases.value) {
-    const compared = await addCheckerResults(versions, 'original', [program, '--for', release]);
+    const subjects = versions.map(scriptOrHandlerOf);
+    const compared = await runCheckJob(programs, 'compareWithOriginal', { release, subjects });
     if (!compared.ok) return compared;
+    addResults(versions, 'original', compared.value);
   }
 
   await addDatabaseChecks(versions, members);
@@ -59,22 +62,16 @@ function distinctVersions(change: Change): Version[] {
   return Array.from(distinct.values(), (wanted) => ({ change, kind: change.kind, wanted, checks: [] }));
 }
 
-async function addCheckerResults(
-  versions: readonly Version[],
-  of: RolloutCheck['of'],
-  args: readonly string[],
-): Promise<Result<void, string>> {
-  if (versions.length === 0) return ok(undefined);
-
-  const results = await runChecker(checkerOutput, args, versions.map(checkerInput));
-  if (!results.ok) return results;
-
-  for (const [index, result] of results.value.entries()) versions[index]?.checks.push({ of, ...result });
-  return ok(undefined);
+function addResults(versions: readonly Version[], of: RolloutCheck['of'], results: JobOutput<'compile'>): void {
+  for (const [index, result] of results.entries()) versions[index]?.checks.push({ of, ...result });
 }
 
-function checkerInput(version: Version): object | null {
-  if (!isHandler(version.wanted)) return scriptToCheck(version);
+function scriptOf(version: Version): ScriptToCheck {
+  return present(scriptToCheck(version) ?? undefined, 'the script of a task or template');
+}
+
+function scriptOrHandlerOf(version: Version): ScriptToCheck | HandlerToCheck {
+  if (!isHandler(version.wanted)) return scriptOf(version);
 
   const { kind, match, options } = version.wanted;
   return { kind, match, options };

@@ -1,12 +1,6 @@
 /** Tries changed tasks, templates and matches on the recent data in the cluster's InfluxDB (plan-and-apply.md#trial-run). */
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
-import {
-  trialResults,
-  type SkippedTrial,
-  type TaskTrial,
-  type TrialJob,
-  type TrialResult,
-} from '../../../member/api/trial.ts';
+import type { SkippedTrial, TaskTrial, TrialJob, TrialResult } from '../../../member/api/trial.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
 import { sampleTemplateTasks } from '../../contract/template-sample.ts';
@@ -18,6 +12,7 @@ import {
   type TrialPolicy,
   type TrialSample,
 } from '../../contract/trial-checks.ts';
+import type { JobPrograms } from '../../system/jobs/start-program.ts';
 import type { Change, ChecksByChange, Member } from '../change.ts';
 import { affectedTasks, isHandler, isTask, redactDefinition } from '../definition.ts';
 import { hasHiddenPart } from '../routes/outlines.ts';
@@ -26,7 +21,7 @@ import { chooseInflux, fetchClusterInflux, type InfluxAccess, type InfluxSource 
 import type { ReachedMember } from '../server/reached-member.ts';
 import { stepRisk } from '../write/requests.ts';
 import type { TrialFindings } from '../write/skipped-points.ts';
-import { runChecker } from './checker.ts';
+import { runCheckJob } from './check-job.ts';
 
 export interface TrialOrder extends InfluxAccess, TrialPolicy {
   /** The project's folder, which has the files for `sideload` nodes. */
@@ -35,13 +30,11 @@ export interface TrialOrder extends InfluxAccess, TrialPolicy {
 
 type MatchTrial = TrialJob['matches'][number];
 
-export const trialLimitMs = 600_000;
-
-/** Has `program` try the changes, and gives each one that can be tried a result. */
+/** Tries the changes, and gives each one that can be tried a result. */
 export async function runTrials(
   changes: readonly Change[],
   members: readonly (Member & ReachedMember)[],
-  program: string,
+  programs: JobPrograms,
   order: TrialOrder,
 ): Promise<Result<ChecksByChange, string>> {
   const samples = new Map<Change, TrialSample>();
@@ -55,7 +48,7 @@ export async function runTrials(
   }
 
   const tasks = [...samples.values()].flatMap(({ trials }) => trials);
-  const results = await fetchResults({ tasks, matches: [...matches.values()] }, members, program, order);
+  const results = await fetchResults({ tasks, matches: [...matches.values()] }, members, programs, order);
   if (!results.ok) return results;
 
   const remaining = [...results.value];
@@ -92,7 +85,7 @@ export type UnchangedTask = DefinitionName & { readonly checks: readonly Rollout
 export async function tryUnchanged(
   ids: ReadonlySet<string>,
   { changes, members }: { readonly changes: readonly Change[]; readonly members: readonly (Member & ReachedMember)[] },
-  program: string,
+  programs: JobPrograms,
   order: TrialOrder,
 ): Promise<Result<readonly UnchangedTask[], string>> {
   const steps = changes.flatMap((change) => change.steps);
@@ -102,7 +95,7 @@ export async function tryUnchanged(
 
   const unchanged = [...byId.values()].filter(({ id }) => ids.has(id) && !affected.has(id));
   const tasks = unchanged.map((task) => taskTrial(task, null));
-  const results = await fetchResults({ tasks, matches: [] }, members, program, order);
+  const results = await fetchResults({ tasks, matches: [] }, members, programs, order);
   if (!results.ok) return results;
 
   const tried = tasks.map((trial, index): UnchangedTask => {
@@ -116,7 +109,7 @@ export async function tryUnchanged(
 async function fetchResults(
   work: Pick<TrialJob, 'tasks' | 'matches'>,
   members: readonly (Member & ReachedMember)[],
-  program: string,
+  programs: JobPrograms,
   order: TrialOrder,
 ): Promise<Result<readonly TrialResult[], string>> {
   const length = work.tasks.length + work.matches.length;
@@ -127,7 +120,7 @@ async function fetchResults(
 
   const drafts = work.tasks.map(({ draft }) => draft);
   const places = distinctDatabases([...members.flatMap(({ before }) => before.tasks), ...drafts]);
-  const results = await runProgram(program, { ...work, places }, order, named.value);
+  const results = await runProgram(programs, { ...work, places }, order, named.value);
   return results.ok ? results : ok(Array.from({ length }, () => results.error));
 }
 
@@ -138,7 +131,7 @@ function distinctDatabases(tasks: readonly Pick<ScriptVersion, 'dbrps'>[]): Tria
 }
 
 async function runProgram(
-  program: string,
+  programs: JobPrograms,
   work: Pick<TrialJob, 'tasks' | 'matches' | 'places'>,
   order: TrialOrder,
   named: InfluxSource | null,
@@ -154,7 +147,7 @@ async function runProgram(
   if (!influx.ok) return err({ cause: "InfluxDB's address is no http or https URL", remedy: 'Correct INFLUX_URL.' });
 
   const job: TrialJob = { ...work, influx: influx.value, skipVerify, toMs: Date.now(), project };
-  const results = await runChecker(trialResults, [program], job, trialLimitMs);
+  const results = await runCheckJob(programs, 'trial', job);
   return results.ok ? results : err({ ...noResult, cause: results.error });
 }
 

@@ -1,11 +1,12 @@
 /** Checks a project's maintenance windows against its rules and the last day's series (project-files.md#maintenance-windows). */
-import { reachResults, type ReachJob, type WindowFinding } from '../../../member/api/trial.ts';
+import type { ReachJob, WindowFinding } from '../../../member/api/trial.ts';
 import { ignoredRules } from '../../contract/check-ignore.ts';
 import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { passesOn } from '../../../member/handlers/routes/routes.ts';
 import type { RolloutCheck } from '../../contract/connections.ts';
-import { runChecker } from '../checks/checker.ts';
-import { trialLimitMs, redactedScriptVersion } from '../checks/trials.ts';
+import type { JobPrograms } from '../../system/jobs/start-program.ts';
+import { runCheckJob } from '../checks/check-job.ts';
+import { redactedScriptVersion } from '../checks/trials.ts';
 import { enabledTasks, isHandler } from '../definition.ts';
 import type { PlanSource } from '../folder/project-plan.ts';
 import type { Plan } from '../plan.ts';
@@ -29,7 +30,7 @@ interface Planned {
 export async function checkWindows(
   planned: Planned,
   influx: InfluxAccess,
-  program: string,
+  programs: JobPrograms,
   isStrict: boolean,
 ): Promise<Result<WindowChecks, string>> {
   const { source, plan, silences } = planned;
@@ -53,7 +54,7 @@ export async function checkWindows(
     windows: files.map(({ silence }) => silence.match),
     ...alertSources(planned),
   };
-  const reach = await runChecker(reachResults, [program], job, trialLimitMs);
+  const reach = await runCheckJob(programs, 'reach', job);
   if (!reach.ok) return reach;
 
   const checksByName = new Map<string, readonly RolloutCheck[]>();

@@ -82,7 +82,7 @@ async function readAll(api: ApiClient | undefined) {
 /** A lab without a project keeps its tests in the folder `tests`, which is read like a project. */
 async function testsOf(lab: Lab): Promise<ExportedTests> {
   const { dir } = lab.plan;
-  return lab.project.state ?? { dir, files: accepted(await readProjectOnce(lab.programs.scriptFiles, { dir })).files };
+  return lab.project.state ?? { dir, files: accepted(await readProjectOnce(lab.programs, { dir })).files };
 }
 
 function accepted<T>(result: Result<T, string>): T {

@@ -4,10 +4,9 @@ import { mkdir } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import { errorText } from '../../../member/base/errors/error-text.ts';
 import { testEnding } from '../../../member/base/files/project-files.ts';
-import { requests, testResult } from '../../contract/requests.ts';
 import type { Lab } from '../../lab/lab.ts';
-import { runForOutput } from '../../lab/processes/run-program.ts';
 import { placeIn } from '../../deploy/folder/project-folder.ts';
+import { runJob } from '../../system/jobs/job-runner.ts';
 import { writeWhole } from '../../system/write-whole.ts';
 import { HostFailure } from '../host-failure.ts';
 import type { CallGroup } from './call-group.ts';
@@ -40,18 +39,21 @@ export function testCalls(lab: Lab): CallGroup<'tests'> {
       const project = lab.project.state;
       if (project?.files.some((file) => file.kind === 'test' && file.path === path) !== true)
         throw new HostFailure('not-found', `the project has no test ${path}`);
-      const printed = await runForOutput([lab.programs.scriptTests, join(project.dir, path), '--data']);
-      if (!printed.ok) throw new HostFailure('refused', printed.error);
-      return requests['tests.data'].output.parse(JSON.parse(printed.value));
+      const data = await runJob(lab.programs, 'testData', { file: join(project.dir, path) });
+      if (!data.ok) throw new HostFailure('refused', data.error.message);
+      return data.value;
     },
     'tests.run': async (current) => {
       const folder = lab.project.state?.dir ?? lab.plan.dir;
       const environment = lab.project.state?.environment;
-      const flags = ['--json', '--current', ...(environment === undefined ? [] : [`--env=${environment}`])];
-      const printed = await runForOutput([lab.programs.scriptTests, folder, ...flags], current ?? {});
-      if (!printed.ok) throw new HostFailure('refused', printed.error);
-      const lines = printed.value.split('\n').filter((line) => line !== '');
-      return { tests: lines.map((line) => testResult.parse(JSON.parse(line))) };
+      const ran = await runJob(lab.programs, 'runTests', {
+        folder,
+        environment,
+        current: current ?? {},
+        updates: false,
+      });
+      if (!ran.ok) throw new HostFailure('refused', ran.error.message);
+      return { tests: ran.value.map(({ result }) => result) };
     },
   };
 }

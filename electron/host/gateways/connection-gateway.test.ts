@@ -53,7 +53,7 @@ async function page(
     version: '',
     changesFile: join(folder, 'changes.jsonl'),
     labOf: (name) => ({ name, dir: folder }),
-    programs: { resources: '', checkScripts: '' },
+    programs: { resources: '', jobs: '' },
     checksOutputs: true,
     network,
     onTrouble,

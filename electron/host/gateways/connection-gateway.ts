@@ -11,7 +11,6 @@ import { errorText } from '../../../member/base/errors/error-text.ts';
 import { maskedText } from '../../../member/base/secrets/find-secrets.ts';
 import type { Result } from '../../../member/base/errors/result.ts';
 import { parseJson } from '../../../member/base/files/text-checks.ts';
-import type { Detour } from '../../connections/access.ts';
 import { changeLog } from '../../connections/change-log.ts';
 import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
 import { readRaised } from '../../connections/raised-alerts.ts';
@@ -26,6 +25,7 @@ import {
   type ConnectionSecrets,
   type ConnectionSettings,
   type FoundMember,
+  type Detour,
 } from '../../contract/connections.ts';
 import { requests, type ClusterCalls, type RequestInput, type RequestOutput } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
@@ -96,7 +96,7 @@ export class ConnectionGateway implements WireServer {
     const { settings, host, version, labOf, programs, checksOutputs, onTrouble } = options;
     this.options = options;
     this.found = settings.found ?? [];
-    this.views = new ViewProgram(programs.backtest);
+    this.views = new ViewProgram(programs);
     this.store = new StateStore(connectionHost(settings, host, version));
     this.rollouts = new Rollouts({
       store: this.store,
@@ -281,7 +281,7 @@ export class ConnectionGateway implements WireServer {
   }
 
   private backtestCalls(): CallGroup<'backtest'> {
-    const calls = backtestCalls(this.options.programs.backtest, (influx) => this.routeTo(influx), this.views);
+    const calls = backtestCalls(this.options.programs, (influx) => this.routeTo(influx), this.views);
     return {
       ...calls,
       'backtest.sight': async (job) => {
@@ -298,7 +298,7 @@ export class ConnectionGateway implements WireServer {
 
   private followBacktest(job: BacktestJob, listener: (notice: BacktestNotice) => void): () => void {
     const following = this.routeTo(job.influx).then(
-      (route) => followBacktest(this.options.programs.backtest, { ...job, ...route }, listener),
+      (route) => followBacktest(this.options.programs, { ...job, ...route }, listener),
       (error: unknown) => listener({ kind: 'failed', message: errorText(error) }),
     );
     return () => void following.then((cancel) => cancel?.());

@@ -16,11 +16,8 @@ import { reviewedChanges, shownChange } from '../../deploy/review.ts';
 import { Rollout, type RolloutMember } from '../../deploy/write/rollout.ts';
 import { HostFailure } from '../host-failure.ts';
 
-/**
- * `resources` is the folder with the app's sample tasks and handlers, which are excluded from rollouts. `checkScripts`
- * compiles the changed scripts.
- */
-type RolloutPrograms = Pick<Programs, 'resources' | 'checkScripts' | 'scriptFiles' | 'backtest'>;
+/** `resources` is the folder with the app's sample tasks and handlers, which are excluded from rollouts. */
+type RolloutPrograms = Pick<Programs, 'resources' | 'jobs'>;
 
 interface RolloutsOptions {
   readonly store: StateStore;

@@ -2,22 +2,15 @@
  * Plays the points of production's InfluxDB into a lab that has copied production's tasks. A helper program reads
  * them. Only that program gets the address and the login, and no member does.
  */
-import type {
-  FollowCost,
-  FollowedRound,
-  FollowedSecond,
-  FollowJob,
-  FollowSource,
-  UnfedTask,
-} from '../../../member/api/follow.ts';
+import type { FollowCost, FollowedRound, FollowedSecond, FollowSource, UnfedTask } from '../../../member/api/follow.ts';
 import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { present } from '../../../member/base/errors/assert.ts';
 import { grouped } from '../../../member/base/values/grouped.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { listCountedTaskDefinitions } from '../../../member/api/routes/definitions.ts';
+import { runJob } from '../../system/jobs/job-runner.ts';
 import { clientOf, runningMembers, type LabContext } from '../lab-context.ts';
 import { failure, type LabError } from '../lab-error.ts';
-import { runForOutput } from '../processes/run-program.ts';
 import { influxUrl } from '../provisioning/member-config.ts';
 import { Follower, rangeAt, type Round } from './follower.ts';
 import type { LabPoints } from './lab-points.ts';
@@ -115,11 +108,9 @@ export class ProductionData {
     const tasks = distinctBy(versions, ({ task, script }) => task + script);
     if (tasks.length === 0) return err('no member that answers has an enabled task');
 
-    const printed = await runForOutput([programs.backtest], { ...source, ...round, tasks } satisfies FollowJob, signal);
-    if (!printed.ok) return printed;
-
-    const answer = JSON.parse(printed.value) as FollowedRound | { readonly message: string };
-    if ('message' in answer) return err(answer.message);
+    const followed = await runJob(programs, 'follow', { ...source, ...round, tasks }, { signal });
+    if (!followed.ok) return err(followed.error.message);
+    const answer = followed.value;
 
     // A task can be called idle only once it has had a round of data.
     const idle = round.step === 'next' ? idleTasks(copies) : [];

@@ -14,6 +14,7 @@ import { commandLine } from '../../contract/shell-word.ts';
 import { retryingClient } from '../../watch/api-transport.ts';
 import { MemberSync } from '../../deploy/folder/member-sync.ts';
 import { folderStamp, fullPath } from '../../deploy/folder/project-folder.ts';
+import type { JobPrograms } from '../../system/jobs/start-program.ts';
 import { ProjectReader } from '../../deploy/folder/project-reader.ts';
 import { ownerUrl, runningMembers } from '../lab-context.ts';
 import type { LabCore } from '../lab-core.ts';
@@ -56,9 +57,9 @@ export class LabProject {
   private readonly queue = new SerialQueue();
   private timer: NodeJS.Timeout | null = null;
 
-  constructor(lab: LabCore, program: string) {
+  constructor(lab: LabCore, programs: JobPrograms) {
     this.lab = lab;
-    this.reader = new ProjectReader(program);
+    this.reader = new ProjectReader(programs);
     lab.store.watch(() => {
       const hasTimer = this.timer !== null;
       if (lab.isUp !== hasTimer) this.startOrStopPolling();

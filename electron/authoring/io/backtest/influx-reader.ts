@@ -18,6 +18,7 @@ import { seriesIn } from '../../../../member/influx/select-answer.ts';
 import { listOf, parseObject, tagsOf, textOf } from '../../../../member/influx/json-object.ts';
 import type { Dbrp } from '../../../../member/pipeline/task-types.ts';
 import type { StoredMeasurement } from '../../backtest/stream-query.ts';
+import type { Detour } from '../../../contract/connections.ts';
 
 export interface RawAnswer {
   readonly isPacked: boolean;
@@ -76,7 +77,7 @@ export class InfluxReader {
    * `detour` is where to connect instead, such as the entrance of a tunnel.
    * @throws if the address is not valid. The error doesn't quote it, because it may contain a password.
    */
-  constructor(address: string, tls: () => AgentOptions, silenceLimitMs = 120_000, detour: AgentOptions = {}) {
+  constructor(address: string, tls: () => AgentOptions, silenceLimitMs = 120_000, detour: Detour = null) {
     this.silenceLimitMs = silenceLimitMs;
     const url = URL.canParse(address) ? new URL(address) : null;
     if (url === null || !/^https?:$/.test(url.protocol))
