@@ -1,10 +1,9 @@
-import { useEffect, useState, type ReactElement } from 'react';
-import type { Answer } from '../../../electron/contract/bridge.ts';
+import type { ReactElement } from 'react';
 import type { BacktestEstimate, BacktestJob } from '../../../member/api/backtest.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
+import { useQuestion } from '../../shared/query/use-question.ts';
 import { figure } from '../../state/selectors/words.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { useStable } from '../../ui/use-stable.ts';
 
 /** A backtest whose range has not been fixed yet. */
 export type PlannedJob = Omit<BacktestJob, 'fromMs' | 'toMs'> & { readonly hours: number };
@@ -26,33 +25,28 @@ export function isRunOf(job: BacktestJob, { draft, deployed, influx, hours }: Pl
 /** Says what a backtest would read, before it runs. */
 export function Estimate({ of }: { readonly of: PlannedJob }): ReactElement {
   const { bridge } = useLab();
-  const job = useStable(of);
-  const [read, setRead] = useState<{ readonly job: PlannedJob; readonly answer: Answer<BacktestEstimate> } | null>(
-    null,
-  );
-  useEffect(() => {
-    let isWanted = true;
-    void bridge.request('backtest.estimate', jobUntilNow(job)).then((answer) => isWanted && setRead({ job, answer }));
-    return () => void (isWanted = false);
-  }, [bridge, job]);
-  const answer = read?.job === job ? read.answer : null;
+  const { value, error } = useQuestion(bridge, {
+    key: ['backtest.estimate', of],
+    read: () => bridge.request('backtest.estimate', jobUntilNow(of)),
+    afterChange: 'never',
+  });
   return (
     <div
       role="status"
       aria-label="Estimate"
       className="grid min-h-20 max-w-[560px] content-center gap-2 text-xs wrap-anywhere text-ink-2"
     >
-      {answer === null ? (
+      {error !== null ? (
+        <span className="text-suspect">Its size is unknown: {error.message}</span>
+      ) : value === null ? (
         'Estimating its size'
-      ) : answer.ok ? (
+      ) : (
         <>
           <code className="mono rounded-sm bg-sunken p-2 text-start text-2xs shadow-line">
-            {answer.value.queries.join('; ')}
+            {value.queries.join('; ')}
           </code>
-          <b className="font-semibold text-ink-1">{sizeText(answer.value)}</b>
+          <b className="font-semibold text-ink-1">{sizeText(value)}</b>
         </>
-      ) : (
-        <span className="text-suspect">Its size is unknown: {answer.error.message}</span>
       )}
     </div>
   );

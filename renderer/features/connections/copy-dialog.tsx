@@ -2,11 +2,14 @@
  * Copies definitions from a remote cluster into a lab on this computer. The lab sends all its alerts to its own inbox.
  */
 import { BellOff, Check, KeyRound, Minus, TriangleAlert } from 'lucide-react';
-import { useEffect, useState, type ReactElement } from 'react';
+import { useMemo, useState, type ReactElement } from 'react';
 import type { ClusterContents, CopyResult, CopyName } from '../../../electron/contract/connections.ts';
 import { shellWord } from '../../../electron/contract/shell-word.ts';
 import { grouped } from '../../../member/base/values/grouped.ts';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
+import { useProgress } from '../../shared/connections/use-progress.ts';
+import { hostCall } from '../../shared/query/question.ts';
+import { useQuestion } from '../../shared/query/use-question.ts';
 import { counted, duration } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { CopyCommand } from '../../ui/copy-button.tsx';
@@ -32,7 +35,7 @@ const groups = [
 export function CopyDialog({ from, onClose }: { readonly from: string; readonly onClose: () => void }): ReactElement {
   const copy = useCopy(from);
   const { contents, chosen, done, error, isBusy } = copy;
-  const progress = useProgress(from, isBusy || (contents === null && error === null));
+  const progress = useProgress(useTabs().window, from, isBusy || (contents === null && error === null));
   const nameOf = ({ id }: CopyName): string => contents?.items.find((item) => item.id === id)?.name ?? id;
   if (done !== null)
     return <DoneDialog nameOf={nameOf} from={from} lab={done.lab} result={done.result} onClose={onClose} />;
@@ -100,54 +103,33 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
   );
 }
 
-/** How far the host has got. The work is cancelled if the dialog closes. */
-function useProgress(name: string, isWorking: boolean): string | null {
-  const { window: link } = useTabs();
-  const [progress, setProgress] = useState<string | null>(null);
-  useEffect(() => () => void link.request('work.cancel', { of: name }), [link, name]);
-  useEffect(() => {
-    if (!isWorking) return undefined;
-    const timer = setInterval(() => {
-      void link.request('work.progress', { of: name }).then((answer) => setProgress(answer.ok ? answer.value : null));
-    }, 500);
-    return () => clearInterval(timer);
-  }, [link, name, isWorking]);
-  return isWorking ? progress : null;
-}
-
 function useCopy(from: string) {
   const { window: link } = useTabs();
-  const [contents, setContents] = useState<ClusterContents | null>(null);
-  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
+  const read = useQuestion(link, hostCall('connections.contents', { name: from }, { afterChange: 'never' }));
+  const contents = read.value;
+  const copyable = useMemo(
+    () => new Set(contents?.items.filter(({ problem }) => problem === null).map(keyOf)),
+    [contents],
+  );
+  const [ticked, setChosen] = useState<ReadonlySet<string> | null>(null);
+  const chosen = ticked ?? copyable;
   const [into, setInto] = useState('');
   const [error, setError] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [done, setDone] = useState<{ readonly lab: string; readonly result: CopyResult } | null>(null);
-  const isReading = contents === null && error === null;
-  useEffect(() => {
-    if (!isReading) return undefined;
-    let isShown = true;
-    void link.request('connections.contents', { name: from }).then((answer) => {
-      if (!isShown) return;
-      if (!answer.ok) return setError(answer.error.message);
-      setContents(answer.value);
-      setChosen(new Set(answer.value.items.filter(({ problem }) => problem === null).map(keyOf)));
-    });
-    return () => void (isShown = false);
-  }, [link, from, isReading]);
   return {
     contents,
     chosen,
     into,
     setInto,
-    error,
+    error: error ?? (read.isReading ? null : (read.error?.message ?? null)),
     isBusy,
     done,
     /**
      * Clears the error. If loading the cluster's definitions failed, they are requested again. If copying failed, the
      * list reappears with the user's selection intact.
      */
-    again: (): void => setError(null),
+    again: (): void => (contents === null ? void read.again() : setError(null)),
     choose: (items: readonly Item[], isOn: boolean): void => {
       const next = new Set(chosen);
       for (const item of items)

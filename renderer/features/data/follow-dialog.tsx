@@ -1,5 +1,5 @@
 /** Asks for production's InfluxDB, and states the cost before the lab follows it. */
-import { useEffect, useState, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { costText, readTag } from '../../../electron/contract/following.ts';
 import type { FollowCost, FollowSource } from '../../../member/api/follow.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
@@ -7,6 +7,8 @@ import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
 import type { InfluxChoice } from '../../shared/backtest/backtest-run.ts';
 import { addressProblem, chooseInflux, InfluxFields, useInfluxChoice } from '../../shared/backtest/influx-choice.tsx';
+import { hostCall } from '../../shared/query/question.ts';
+import { useQuestion } from '../../shared/query/use-question.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/fields.tsx';
@@ -32,12 +34,8 @@ function sourceOf(
 /** The InfluxDB of the connection that this lab was copied from. If that is not known, the user types an address. */
 function useUsualAddress(name: InfluxChoice['keeper']): string {
   const { window: link } = useTabs();
-  const [address, setAddress] = useState('');
-  useEffect(() => {
-    if (typeof name === 'string')
-      void link.request('connections.influx', { name }).then((found) => found.ok && setAddress(found.value));
-  }, [link, name]);
-  return address;
+  const question = typeof name === 'string' ? hostCall('connections.influx', { name }, { afterChange: 'never' }) : null;
+  return useQuestion(link, question).value ?? '';
 }
 
 export function FollowDialog({ onClose }: { readonly onClose: () => void }): ReactElement {

@@ -2,9 +2,12 @@
  * The subscriptions on one InfluxDB server, and which of them the user has selected. Both are kept when the user
  * switches screens.
  */
+import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { HostError, RequestOutput, ShownSubscription } from '../../../electron/contract/requests.ts';
-import type { LabHandle } from '../../shared/app/lab-context.tsx';
+import { useHost, useLab, type LabHandle } from '../../shared/app/lab-context.tsx';
+import { askAgain, forget } from '../../shared/query/query-client.ts';
+import { useQuestion, type Asked } from '../../shared/query/use-question.ts';
 import { counted, inWords, capital } from '../../state/selectors/words.ts';
 
 export interface InfluxState {
@@ -13,9 +16,6 @@ export interface InfluxState {
    * displayed once entered.
    */
   readonly url: string | null;
-  readonly answer: RequestOutput<'data.subscriptions'> | null;
-  readonly error: HostError | null;
-  readonly isReading: boolean;
   readonly ticked: ReadonlySet<string>;
   readonly selected: string | null;
 }
@@ -27,9 +27,6 @@ export function influxOf(lab: LabHandle): StoreApi<InfluxState> {
   if (known !== undefined) return known;
   const made = createStore<InfluxState>(() => ({
     url: null,
-    answer: null,
-    error: null,
-    isReading: false,
     ticked: new Set(),
     selected: null,
   }));
@@ -41,17 +38,45 @@ export function keyOf({ database, retentionPolicy, name }: ShownSubscription): s
   return JSON.stringify([database, retentionPolicy, name]);
 }
 
-/** Fetches the subscriptions. If that fails, the previous list is kept, provided that it came from the same URL. */
+const questionKey = (url: string | null) => ['data.subscriptions', url] as const;
+
+/** Reads the subscriptions once there is an address, and ticks those that are safe to drop. */
+export function useSubscriptions(): Asked<RequestOutput<'data.subscriptions'>> {
+  const lab = useLab();
+  const store = influxOf(lab);
+  const url = useStore(store, (state) => state.url);
+  const hasAddress = useHost((host) => host.data.url !== null) || url !== null;
+
+  const asked = useQuestion<RequestOutput<'data.subscriptions'>>(
+    lab.bridge,
+    hasAddress
+      ? {
+          key: questionKey(url),
+          keeps: 'answer',
+          afterChange: 'never',
+          async read({ target, signal }) {
+            const answer = await target.request('data.subscriptions', { url });
+            if (answer.ok && !signal.aborted) store.setState({ ticked: safeToDrop(answer.value.subscriptions) });
+            return answer;
+          },
+        }
+      : null,
+  );
+  return { ...asked, error: asked.isReading ? null : asked.error };
+}
+
+function safeToDrop(subscriptions: readonly ShownSubscription[]): ReadonlySet<string> {
+  return new Set(subscriptions.filter(({ isSafeToDrop }) => isSafeToDrop).map(keyOf));
+}
+
+/** Reads the subscriptions anew. If that fails, the previous list is kept, provided that it came from the same URL. */
 export async function readInflux(lab: LabHandle, url: string | null): Promise<void> {
   const store = influxOf(lab);
-  const isSame = store.getState().url === url;
-  store.setState({ url, isReading: true, error: null, ...(isSame ? {} : { answer: null }) });
-  const answer = await lab.bridge.request('data.subscriptions', { url });
-  if (store.getState().url !== url) return;
-  if (!answer.ok) return store.setState({ isReading: false, error: answer.error });
-  const { subscriptions } = answer.value;
-  const ticked = new Set(subscriptions.filter(({ isSafeToDrop }) => isSafeToDrop).map(keyOf));
-  store.setState({ isReading: false, answer: answer.value, ticked });
+  const before = store.getState().url;
+  if (before === url) return askAgain(lab.bridge, questionKey(url));
+
+  store.setState({ url });
+  forget(lab.bridge, questionKey(before));
 }
 
 /** Returns an error if a subscription could not be dropped. The list is reloaded either way. */

@@ -11,9 +11,9 @@ import {
   Unplug,
   type LucideIcon,
 } from 'lucide-react';
-import { useEffect, useState, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { useStore } from 'zustand';
-import type { ShownSubscription, SubscriptionState } from '../../../electron/contract/requests.ts';
+import type { RequestOutput, ShownSubscription, SubscriptionState } from '../../../electron/contract/requests.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useIsLost, useLab } from '../../shared/app/lab-context.tsx';
 import { RatesChart } from '../../shared/screen/rates-chart.tsx';
@@ -27,15 +27,23 @@ import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { BackToData } from './data-parts.tsx';
 import { DropDialog } from './drop-dialog.tsx';
-import { influxOf, influxStory, keyOf, placesOf, readInflux, type Place } from './influx-subscriptions.ts';
+import {
+  influxOf,
+  influxStory,
+  keyOf,
+  placesOf,
+  readInflux,
+  useSubscriptions,
+  type Place,
+} from './influx-subscriptions.ts';
 import { SubscriptionInspector } from './subscription-inspector.tsx';
 
 /** Lists InfluxDB's subscriptions and explains which of them cause problems. Drops only those that the user selects. */
 export default function InfluxView(): ReactElement {
   const lab = useLab();
   const store = influxOf(lab);
-  const { answer, error, isReading, ticked, selected, url } = useStore(store);
-  const own = useHost((host) => host.data.url);
+  const { ticked, selected, url } = useStore(store);
+  const { value: answer, error, isReading } = useSubscriptions();
   const { isNarrow } = useFrame();
   const canChange = useCanChange();
   const isLost = useIsLost();
@@ -44,10 +52,6 @@ export default function InfluxView(): ReactElement {
   const chosen = subscriptions.filter((each) => ticked.has(keyOf(each)));
   const bad = subscriptions.filter(({ state }) => state !== 'receives').length;
   const shown = subscriptions.find((each) => keyOf(each) === selected);
-  useEffect(() => {
-    const state = influxOf(lab).getState();
-    if (own !== null && state.answer === null && !state.isReading) void readInflux(lab, state.url);
-  }, [lab, own]);
   return (
     <>
       <ScreenHeader
@@ -94,7 +98,7 @@ export default function InfluxView(): ReactElement {
       {(answer !== null || isReading) && <Story subscriptions={answer?.subscriptions ?? null} />}
       <div data-region="canvas" className="relative flex min-h-0 flex-1">
         <div className="flex min-h-0 min-w-0 flex-1 flex-col">
-          {answer === null && error === null && !isReading ? <NotAsked /> : <AddressBar />}
+          {answer === null && error === null && !isReading ? <NotAsked /> : <AddressBar answer={answer} />}
           {answer === null && isReading && (
             <LoadingPanel what="Reading the subscriptions" note="This can take up to 6 s." />
           )}
@@ -201,9 +205,9 @@ function NotAsked(): ReactElement {
   );
 }
 
-function AddressBar(): ReactElement {
+function AddressBar({ answer }: { readonly answer: RequestOutput<'data.subscriptions'> | null }): ReactElement {
   const lab = useLab();
-  const { answer, url } = useStore(influxOf(lab));
+  const { url } = useStore(influxOf(lab));
   const own = useHost((host) => host.data.url);
   // Hide the credentials once the URL has been submitted.
   const used = answer?.at ?? url?.replace(/\/\/[^/]*@/, '//') ?? own ?? '';

@@ -2,11 +2,11 @@
 import type { ReactElement } from 'react';
 import { hosts, inputs, inputSeconds, pointsPerSecond, seriesPerHost } from '../../../electron/contract/sample-data.ts';
 import { catalogs } from '../../shared/api/catalog.ts';
-import { nothingYet } from '../../shared/api/poll.ts';
 import { taskFigures } from '../../shared/api/task-figures.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useLives, useValues } from '../../shared/api/use-source.ts';
 import { useHost, useIsLost } from '../../shared/app/lab-context.tsx';
+import { nothingYet } from '../../shared/query/live.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { SideSection } from './side-section.tsx';
 import { useReceivers, type Taken } from './use-taken.ts';

@@ -1,6 +1,6 @@
 /** The measurements that are not sample data. */
 import { Plus } from 'lucide-react';
-import { useEffect, useMemo, useState, type ReactElement } from 'react';
+import { useMemo, useState, type ReactElement } from 'react';
 import { samplePlace } from '../../../electron/contract/lab-series.ts';
 import type { Arrival } from '../../../electron/contract/member-counts.ts';
 import { inputs } from '../../../electron/contract/sample-data.ts';
@@ -11,6 +11,8 @@ import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHost, useLab, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { openTask } from '../../shared/app/session.ts';
+import { hostCall } from '../../shared/query/question.ts';
+import { useQuestion } from '../../shared/query/use-question.ts';
 import { openRuleFor } from '../../shared/rules/new-task.ts';
 import { readerOf } from '../../shared/tasks/script-sources.ts';
 import { counted, dayAndTime, figure, listed } from '../../state/selectors/words.ts';
@@ -39,23 +41,16 @@ export function useOwnMeasurements(): OwnData {
   const arrivals = useArrivals();
   const isSample = ({ db, rp, measurement }: Arrival): boolean =>
     hasSamples && db === samplePlace.db && rp === samplePlace.rp && ['cpu', ...inputs].includes(measurement);
-  const [read, setRead] = useState<readonly LatestPoint[] | string>([]);
   const points = arrivals.reduce((sum, one) => sum + (isWritten || !isSample(one) ? one.points : 0), 0);
-  useEffect(() => {
-    if (points > 0)
-      void bridge
-        .request('data.latest', null)
-        .then((answer) => setRead(answer.ok ? answer.value : answer.error.message));
-  }, [bridge, points]);
+  const question = points > 0 ? hostCall('data.latest', null, { occasion: points }) : null;
+  const { value, error } = useQuestion(bridge, question, { keepsPrevious: true });
   const all = arrivals.map((arrival) => ({
     arrival,
-    latest: (typeof read === 'string' ? [] : read).find(
-      ({ db, rp, name }) => db === arrival.db && rp === arrival.rp && name === arrival.measurement,
-    ),
+    latest: value?.find(({ db, rp, name }) => db === arrival.db && rp === arrival.rp && name === arrival.measurement),
   }));
   // The user's own Telegraf writes the same measurements as the sample hosts.
   const shown = all.filter(({ arrival, latest }) => latest !== undefined || !isSample(arrival));
-  return { shown, error: typeof read === 'string' ? read : null };
+  return { shown, error: error?.message ?? null };
 }
 
 export function OwnMeasurements({ shown, error }: OwnData): ReactElement {

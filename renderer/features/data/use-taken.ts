@@ -1,7 +1,8 @@
-import { useEffect, useState } from 'react';
 import type { RequestOutput } from '../../../electron/contract/requests.ts';
 import type { LabProcess, ProcessState } from '../../../electron/contract/state.ts';
 import { useHost, useLab } from '../../shared/app/lab-context.tsx';
+import { hostCall } from '../../shared/query/question.ts';
+import { useQuestion } from '../../shared/query/use-question.ts';
 
 export interface Receiver {
   readonly name: string;
@@ -30,14 +31,6 @@ const nothing: Taken = [];
 export function useTaken(): Taken {
   const { bridge } = useLab();
   const lastPointAt = useHost((host) => host.data.lastPointAt);
-  const [taken, setTaken] = useState(nothing);
-  useEffect(() => {
-    if (lastPointAt === null) return undefined;
-    let isOver = false;
-    void bridge.request('data.taken', null).then((answer) => {
-      if (!isOver && answer.ok) setTaken(answer.value);
-    });
-    return () => void (isOver = true);
-  }, [bridge, lastPointAt]);
-  return taken;
+  const question = lastPointAt === null ? null : hostCall('data.taken', null, { occasion: lastPointAt });
+  return useQuestion(bridge, question, { keepsPrevious: true }).value ?? nothing;
 }

@@ -1,12 +1,13 @@
-import { useEffect, useRef, useState, type ReactElement } from 'react';
+import { useEffect, useRef, type ReactElement } from 'react';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { useFiring } from '../../shared/alerts/use-firing.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
+import { useQuestion } from '../../shared/query/use-question.ts';
 import { tryScript } from '../../shared/try/try-script.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
-import { useStable } from '../../ui/use-stable.ts';
 import type { CheckedLine } from './check-lines.ts';
 import { foresee, type Foreseen, type Question, type Task } from './foresee.ts';
 import type { Pace } from './own-lines.ts';
@@ -20,7 +21,7 @@ interface WouldHappenProps {
   readonly tasks: readonly ListedTask[];
 }
 
-const pauseMs = 400;
+const settleMs = 400;
 /** Windows close and data arrives while the user looks, so the answer is renewed. */
 const renewMs = 2_000;
 const pastSeconds = 300;
@@ -98,32 +99,24 @@ interface Wanted extends Omit<Question, 'past' | 'firing' | 'nowMs'> {
 }
 
 /** Null until every task has been tried. */
-function useForeseen(given: Wanted | null): Foreseen | null {
+function useForeseen(wanted: Wanted | null): Foreseen | null {
   const { bridge } = useLab();
-  const wanted = useStable(given);
   // Other alerts come and go all the time. That must not start the question anew, or it might never be answered.
   const { alerts } = useFiring();
   const firing = useRef(alerts);
   useEffect(() => {
     firing.current = alerts;
   });
-  const [answer, setAnswer] = useState<{ readonly to: Wanted; readonly foreseen: Foreseen } | null>(null);
-  useEffect(() => {
-    if (wanted === null) return undefined;
-    const over = new AbortController();
-    const renew = async (): Promise<void> => {
-      const foreseen = await foreseeAll(bridge, { ...wanted, firing: firing.current ?? [] }, over.signal);
-      if (over.signal.aborted) return;
-      setAnswer({ to: wanted, foreseen });
-      timer = setTimeout(() => void renew(), renewMs);
-    };
-    let timer = setTimeout(() => void renew(), pauseMs);
-    return () => {
-      over.abort();
-      clearTimeout(timer);
-    };
-  }, [bridge, wanted]);
-  return answer?.to === wanted ? answer.foreseen : null;
+  return useQuestion<Foreseen>(
+    bridge,
+    wanted && {
+      key: ['foreseen', wanted],
+      read: async ({ signal }) => ok(await foreseeAll(bridge, { ...wanted, firing: firing.current ?? [] }, signal)),
+      everyMs: renewMs,
+      settleMs,
+      afterChange: 'never',
+    },
+  ).value;
 }
 
 async function foreseeAll(

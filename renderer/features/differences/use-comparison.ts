@@ -1,9 +1,9 @@
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import type { LabBridge } from '../../../electron/contract/bridge.ts';
+import { useMemo } from 'react';
 import type { Comparison } from '../../../electron/contract/configuration.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { useIsLab, useLab, useMemberNames } from '../../shared/app/lab-context.tsx';
-import { wallNow } from '../../ui/clock.ts';
+import { pause, type Attempt } from '../../shared/query/question.ts';
+import { useQuestion } from '../../shared/query/use-question.ts';
 
 export interface Compared {
   /** Null until the first comparison is finished. */
@@ -16,12 +16,12 @@ export interface Compared {
 const reconnectMs = 1_500;
 
 /** A connection begins anew when its settings change, as when Read-only is switched off, and drops its requests. */
-async function compareConnection(bridge: LabBridge) {
-  const answer = await bridge.request('align.compare', null);
+async function compareConnection({ target, signal }: Attempt<Comparison>) {
+  const answer = await target.request('align.compare', null);
   if (answer.ok || answer.error.code !== 'unreachable') return answer;
 
-  await new Promise((resolve) => setTimeout(resolve, reconnectMs));
-  return bridge.request('align.compare', null);
+  await pause(reconnectMs, signal);
+  return signal.aborted ? answer : target.request('align.compare', null);
 }
 
 /** Adds the members that have appeared since the comparison to the unread ones, so that they don't pass for matching. */
@@ -38,30 +38,16 @@ function withNewcomers(comparison: Comparison, names: readonly string[]): Compar
 export function useComparison(): Compared {
   const { bridge } = useLab();
   const isLab = useIsLab();
-  const [state, setState] = useState<Omit<Compared, 'again'>>({ value: null, at: 0, error: null });
-  const isShown = useRef(true);
-  const again = useCallback(async () => {
-    const answer = await (isLab ? bridge.request('align.compare', null) : compareConnection(bridge));
-    if (!isShown.current) return;
-    setState((before) =>
-      answer.ok ? { value: answer.value, at: wallNow(), error: null } : { ...before, error: answer.error },
-    );
-  }, [bridge, isLab]);
-  useEffect(() => {
-    isShown.current = true;
-    void again();
-    return () => {
-      isShown.current = false;
-    };
-  }, [again]);
-  const retry = useCallback(() => {
-    // A remote cluster takes long, so its progress replaces the error. A lab's error stays, with the time of the retry.
-    if (!isLab) setState((before) => ({ ...before, error: null }));
-    return again();
-  }, [again, isLab]);
+  const compared = useQuestion<Comparison>(bridge, {
+    key: ['align.compare'],
+    read: (attempt) => (isLab ? bridge.request('align.compare', null) : compareConnection(attempt)),
+    afterChange: 'never',
+  });
 
   const names = useMemberNames();
-  const value = useMemo(() => state.value && withNewcomers(state.value, names), [state.value, names]);
+  const value = useMemo(() => compared.value && withNewcomers(compared.value, names), [compared.value, names]);
+  // A remote cluster takes long, so its progress replaces the error. A lab's error stays, with the time of the retry.
+  const error = compared.isReading && !isLab ? null : compared.error;
 
-  return { ...state, value, again: retry };
+  return { value, at: compared.readAt ?? 0, error, again: compared.again };
 }

@@ -1,10 +1,12 @@
 /** Where a rollout begins: the lab that it comes from, or the last rollout to undo. */
 import { ArrowLeft, ChevronDown, FlaskConical } from 'lucide-react';
-import { useEffect, useMemo, useState, type ReactElement } from 'react';
-import type { RequestOutput } from '../../../electron/contract/requests.ts';
+import { useMemo, type ReactElement } from 'react';
+import { ok } from '../../../member/base/errors/result.ts';
 import { useTabs, useTabsState } from '../../shared/app/cluster-tabs.ts';
 import { useCanChange, useLab } from '../../shared/app/lab-context.tsx';
 import { copyIntoLab, useSession } from '../../shared/app/session.ts';
+import { hostCall } from '../../shared/query/question.ts';
+import { useQuestion } from '../../shared/query/use-question.ts';
 import { openTaskList } from '../../shared/rules/new-task.ts';
 import { dayAndTime } from '../../state/selectors/words.ts';
 import { Button, LinkButton } from '../../ui/button.tsx';
@@ -38,16 +40,17 @@ export function useOwnCopy(): Source | null | undefined {
   const cluster = useSession((state) => state.cluster);
   // A lab runs before the copy into it has ended.
   const isCopying = useSession(({ connectionDialog }) => connectionDialog?.kind === 'copy');
-  const [lab, setLab] = useState<string | null>();
 
-  useEffect(() => {
-    if (isCopying) return undefined;
-
-    let isWanted = true;
-    const asked = Promise.all(labs.map((name) => tabs.sourceOf(name)));
-    void asked.then((sources) => isWanted && setLab(labs[sources.indexOf(cluster)] ?? null));
-    return () => void (isWanted = false);
-  }, [tabs, labs, cluster, isCopying]);
+  const read = async () => {
+    const sources = await Promise.all(labs.map((name) => tabs.sourceOf(name)));
+    return ok(labs[sources.indexOf(cluster)] ?? null);
+  };
+  const { value, readAt } = useQuestion(
+    tabs.window,
+    isCopying ? null : { key: ['own-copy', cluster, labs], read, afterChange: 'never' },
+    { keepsPrevious: true },
+  );
+  const lab = readAt === null ? undefined : value;
 
   return useMemo(() => (typeof lab === 'string' ? { lab } : lab), [lab]);
 }
@@ -72,15 +75,11 @@ export function LabChoice({ chosen, onSource }: SourceProps & { readonly chosen?
 export function LastRollout({ onSource }: SourceProps): ReactElement | null {
   const { bridge } = useLab();
   const canChange = useCanChange();
-  const [last, setLast] = useState<RequestOutput<'rollout.last'> | string>(null);
-  useEffect(() => {
-    void bridge
-      .request('rollout.last', null)
-      .then((answer) => setLast(answer.ok ? answer.value : answer.error.message));
-  }, [bridge]);
+  const { value: last, error } = useQuestion(bridge, hostCall('rollout.last', null));
 
-  if (last === null || !canChange) return null;
-  if (typeof last === 'string') return <p className="px-5 py-2 text-xs text-suspect">{last}</p>;
+  if (!canChange) return null;
+  if (error !== null) return <p className="px-5 py-2 text-xs text-suspect">{error.message}</p>;
+  if (last === null) return null;
   return (
     <p className="flex min-h-10 shrink-0 items-center justify-between gap-3 border-t border-line-1 px-5 text-xs text-ink-3">
       <span title={`From ${last.lab}`}>Last rollout: {dayAndTime(last.at, wallNow())}</span>

@@ -1,5 +1,5 @@
 import { CircleX } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import {
   canRollOut,
   type DefinitionName,
@@ -7,10 +7,12 @@ import {
   type RolloutChange,
 } from '../../../electron/contract/connections.ts';
 import type { RequestInput } from '../../../electron/contract/requests.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { confirmation } from '../../shared/api/confirm-change.ts';
 import { presentHost, useLab } from '../../shared/app/lab-context.tsx';
+import type { Question } from '../../shared/query/question.ts';
+import { useQuestion } from '../../shared/query/use-question.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
-import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';
 
 /** How long an updated member must stay healthy before the next one is updated. */
@@ -36,10 +38,25 @@ export interface Rollout {
 
 interface Compared {
   readonly source: Source;
-  readonly at: number;
   readonly changes: readonly RolloutChange[];
   readonly error: string | null;
   readonly project: ProjectReview | undefined;
+}
+
+/** A failure replaces the last comparison, so that nothing outdated can be rolled out. */
+function comparisonOf(source: Source): Question<Compared> {
+  return {
+    key: ['rollout.compare', source],
+    // What the user reviews must not change unasked.
+    afterChange: 'never',
+    async read({ target }) {
+      const answer = await target.request('rollout.compare', source);
+      if (!answer.ok) return ok({ source, changes: [], error: answer.error.message, project: undefined });
+
+      const { changes, project } = answer.value;
+      return ok({ source, changes, error: project?.problem ?? null, project });
+    },
+  };
 }
 
 const isHarmless = ({ risk, checks }: RolloutChange): boolean =>
@@ -48,26 +65,11 @@ const isHarmless = ({ risk, checks }: RolloutChange): boolean =>
 /** Compares the source with the cluster in the current tab. If `source` is null, nothing is compared. */
 export function useRollout(source: Source | null): Rollout {
   const { bridge, feed } = useLab();
-  const [compared, setCompared] = useState<Compared | null>(null);
+  const asked = useQuestion(bridge, source && comparisonOf(source), { keepsPrevious: true });
   /** What the user has ticked or unticked. Any other change is chosen if it is harmless. */
   const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
-  const current = compared?.source === source ? compared : null;
-  const isDue = current === null;
-  useEffect(() => {
-    if (source === null || !isDue) return undefined;
-    let isWanted = true;
-    void bridge.request('rollout.compare', source).then((answer) => {
-      if (!isWanted) return;
-      setCompared({
-        source,
-        at: wallNow(),
-        changes: answer.ok ? answer.value.changes : [],
-        error: answer.ok ? (answer.value.project?.problem ?? null) : answer.error.message,
-        project: answer.ok ? answer.value.project : undefined,
-      });
-    });
-    return () => void (isWanted = false);
-  }, [bridge, source, isDue]);
+  const current = asked.isPrevious || asked.isReading ? null : asked.value;
+  const compared = asked.isPrevious ? asked.value : current;
   const changes = current?.changes ?? [];
   const ticked = new Set(changes.filter((change) => ticks.get(keyOf(change)) ?? isHarmless(change)).map(keyOf));
   const chosen = changes.filter(
@@ -76,21 +78,21 @@ export function useRollout(source: Source | null): Rollout {
   return {
     changes: current?.changes ?? null,
     error: current?.error ?? null,
-    at: current?.at ?? null,
+    at: current === null ? null : asked.readAt,
     project: compared?.source.lab === source?.lab && source?.isUndo !== true ? compared?.project : undefined,
     chosen: new Set(chosen.map(keyOf)),
-    compare: () => setCompared(null),
+    compare: () => void asked.again(),
     choose: (change, isOn) =>
       setTicks(new Map([...ticks, ...[change, ...change.needs].map((one) => [keyOf(one), isOn] as const)])),
     async start() {
       if (source === null) return;
       const host = presentHost(feed.store.getState());
-      const asked = host.members.flatMap((member) =>
+      const commands = host.members.flatMap((member) =>
         chosen
           .flatMap(({ diffs }) => diffs.find(({ members }) => members.includes(member.name))?.commands ?? [])
           .map((words) => ({ member: member.name, command: kapacitorCommand(member, ...words) })),
       );
-      const confirmed = await confirmation(host, asked);
+      const confirmed = await confirmation(host, commands);
       if (confirmed === null) return;
       const items = chosen.map(({ kind, id, topic, fingerprint }) => ({ kind, id, topic, fingerprint }));
       const answer = await bridge.request('rollout.start', { ...source, items, watchMs, ...confirmed });

@@ -1,6 +1,6 @@
 /** The file of one of the user's scenarios. It is checked as the user types, and saved only without an error. */
 import { ArrowLeft, BookOpen, Download, Play } from 'lucide-react';
-import { useEffect, useState, type ReactElement } from 'react';
+import { useMemo, useState, type ReactElement } from 'react';
 import type { RequestOutput } from '../../../electron/contract/requests.ts';
 import { useDraft } from '../../shared/app/drafts.ts';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
@@ -8,6 +8,8 @@ import { useLab } from '../../shared/app/lab-context.tsx';
 import { goTo, openManual } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { download } from '../../shared/files/download.ts';
+import { hostCall } from '../../shared/query/question.ts';
+import { useQuestion } from '../../shared/query/use-question.ts';
 import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
@@ -112,14 +114,7 @@ const typingPauseMs = 300;
 
 function useProblem(text: string): RequestOutput<'scenario.check'> {
   const { bridge } = useLab();
-  const [problem, setProblem] = useState<RequestOutput<'scenario.check'>>(null);
-  useEffect(() => {
-    const check = async (): Promise<void> => {
-      const answer = await bridge.request('scenario.check', { text });
-      setProblem(answer.ok ? answer.value : { line: null, message: answer.error.message });
-    };
-    const timer = setTimeout(() => void check(), typingPauseMs);
-    return () => clearTimeout(timer);
-  }, [bridge, text]);
-  return problem;
+  const question = hostCall('scenario.check', { text }, { settleMs: typingPauseMs });
+  const { value, error } = useQuestion(bridge, question, { keepsPrevious: true });
+  return useMemo(() => (error === null ? value : { line: null, message: error.message }), [value, error]);
 }

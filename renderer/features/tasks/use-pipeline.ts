@@ -1,7 +1,8 @@
 /** Reads a running task's counters from its members, and works out rates and growth from successive readings. */
 import { useMemo, useState } from 'react';
 import { getTaskDetail, type TaskDetail } from '../../shared/api/tasks.ts';
-import { useAnswering, useEachLive, type Live } from '../../shared/api/use-live.ts';
+import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
+import type { Live } from '../../shared/query/live.ts';
 import { pipelineOf, rateOf, withSample, type Pipeline, type Sample } from './pipeline-figures.ts';
 import { growthOf, withReading, type SeriesReading } from './task-costs.ts';
 import type { TaskRow } from './task-rows.ts';

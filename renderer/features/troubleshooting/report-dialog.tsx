@@ -1,8 +1,10 @@
 import { Save } from 'lucide-react';
-import { useEffect, useState, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
 import { download } from '../../shared/files/download.ts';
+import { hostCall } from '../../shared/query/question.ts';
+import { useQuestion } from '../../shared/query/use-question.ts';
 import { Button } from '../../ui/button.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -11,20 +13,12 @@ import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 /** Lets the user read the whole troubleshooting report before it is saved. */
 export function ReportDialog({ onClose }: { readonly onClose: () => void }): ReactElement {
   const { bridge } = useLab();
-  const [text, setText] = useState<string | null>(null);
+  // The host saves its latest report, so no other one may be made while the user reads this one.
+  const report = useQuestion(bridge, hostCall('trouble.report', null, { afterChange: 'never' }));
+  const text = report.value?.text ?? null;
   const [file, setFile] = useState<string | null>(null);
-  const [error, setError] = useState<HostError | null>(null);
-  const isReading = text === null && error === null;
-  useEffect(() => {
-    if (!isReading) return undefined;
-    let isOver = false;
-    void bridge.request('trouble.report', null).then((answer) => {
-      if (isOver) return;
-      if (answer.ok) setText(answer.value.text);
-      else setError(answer.error);
-    });
-    return () => void (isOver = true);
-  }, [bridge, isReading]);
+  const [saveError, setError] = useState<HostError | null>(null);
+  const error = saveError ?? (report.isReading ? null : report.error);
   const save = async (): Promise<void> => {
     if (window.desktop !== undefined) return download('kapacitor-lab-report.txt', text ?? '');
     const answer = await bridge.request('trouble.save', null);
@@ -33,7 +27,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
   };
   const again = async (): Promise<void> => {
     setError(null);
-    if (text !== null) await save();
+    await (text === null ? report.again() : save());
   };
   return (
     <Dialog
@@ -63,7 +57,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
       }
     >
       {error !== null && <ErrorPanel title="Could not create the report." original={error.message} onRetry={again} />}
-      {isReading && <LoadingPanel what="Collecting information and removing secrets" />}
+      {report.isReading && <LoadingPanel what="Collecting information and removing secrets" />}
       {text !== null && (
         <pre
           tabIndex={0}

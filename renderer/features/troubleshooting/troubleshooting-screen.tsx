@@ -1,12 +1,13 @@
 import { Check, CircleX, FileText, Info, Play, RefreshCw, Square, TriangleAlert, type LucideIcon } from 'lucide-react';
-import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
-import type { Answer } from '../../../electron/contract/bridge.ts';
-import type { HostError, TroubleFacts } from '../../../electron/contract/requests.ts';
+import { useState, type ReactElement, type ReactNode } from 'react';
+import type { TroubleFacts } from '../../../electron/contract/requests.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost, useLab } from '../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
 import { goTo, openLog } from '../../shared/app/session.ts';
 import { showMoment } from '../../shared/playback/show-moment.ts';
+import { hostCall } from '../../shared/query/question.ts';
+import { useQuestion } from '../../shared/query/use-question.ts';
 import { Time } from '../../shared/text/time.tsx';
 import { age, bytes, clock, duration, figure, finePercent } from '../../state/selectors/words.ts';
 import { Bar } from '../../ui/bar.tsx';
@@ -21,7 +22,7 @@ import { ReportDialog } from './report-dialog.tsx';
 
 /** The first things to check if something does not work: processes, ports, queues, errors and versions. */
 export default function TroubleshootingScreen(): ReactElement {
-  const { facts, error, look } = useTrouble();
+  const { value: facts, error, again: look } = useQuestion(useLab().bridge, hostCall('trouble.read', null));
   const version = useHost((host) => host.version);
   const dir = useHost((host) => host.lab.plan.dir);
   const since = useHost((host) => host.processes.find(({ name }) => name === 'host')?.since ?? null);
@@ -78,31 +79,6 @@ export default function TroubleshootingScreen(): ReactElement {
       {isReporting && <ReportDialog onClose={() => setReporting(false)} />}
     </>
   );
-}
-
-interface Trouble {
-  readonly facts: TroubleFacts | null;
-  readonly error: HostError | null;
-}
-
-const nothingYet: Trouble = { facts: null, error: null };
-
-/** If the request fails, the last known diagnostics stay on screen. */
-function withAnswer(before: Trouble, answer: Answer<TroubleFacts>): Trouble {
-  return answer.ok ? { facts: answer.value, error: null } : { facts: before.facts, error: answer.error };
-}
-
-function useTrouble(): Trouble & { readonly look: () => Promise<void> } {
-  const { bridge } = useLab();
-  const [state, setState] = useState(nothingYet);
-  useEffect(() => {
-    void bridge.request('trouble.read', null).then((answer) => setState((before) => withAnswer(before, answer)));
-  }, [bridge]);
-  const look = async (): Promise<void> => {
-    const answer = await bridge.request('trouble.read', null);
-    setState((before) => withAnswer(before, answer));
-  };
-  return { ...state, look };
 }
 
 function Part({

@@ -8,11 +8,12 @@ import type { silenceList } from '../../../member/api/silences.ts';
 import { ok } from '../../../member/base/errors/result.ts';
 import type { z } from 'zod';
 import { useAnswering } from '../api/use-live.ts';
-import { SharedSource, useValues } from '../api/use-source.ts';
+import { useValues } from '../api/use-source.ts';
 import { useHasOriginalApi, useHost, useIsPast, useMemberNames } from '../app/lab-context.tsx';
 import { unreadOpenTopics, withWorstLevels, type UnreadTopic } from './firing.ts';
 import { withSeenLevels, type SeenFiring } from './seen-levels.ts';
 import { figure } from '../../state/selectors/words.ts';
+import type { Source } from '../api/source.ts';
 
 /** How many rows on screen show each topic. */
 const shownTopics = new Map<string, number>();
@@ -30,19 +31,21 @@ export function useReadFirst(topic: string): void {
   }, [topic]);
 }
 
-export const firingLists = new SharedSource<SeenFiring>({
+export const firingLists: Source<SeenFiring> = {
+  name: 'firing',
   async read(reading, before) {
     const read = await readFiring(reading, before, undefined, shownTopics);
     return read.ok ? ok(withSeenLevels(before, read.value, reading.now)) : read;
   },
   // A long list costs the member and the page more, so it is read less often.
   everyMs: (value) => 1_500 + (value?.alerts.length ?? 0) / 3,
-});
+};
 
-export const silenceLists = new SharedSource<z.infer<typeof silenceList>>({
+export const silenceLists: Source<z.infer<typeof silenceList>> = {
+  name: 'silences',
   read: ({ get }) => get(listSilences),
   everyMs: () => 3_000,
-});
+};
 
 export interface ClusterFiring {
   /** Null until a member has been read. */

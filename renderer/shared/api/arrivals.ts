@@ -6,8 +6,9 @@ import { getDebugVars, getRawDebugVars } from '../../../member/api/routes/server
 import { ok } from '../../../member/base/errors/result.ts';
 import { useIsLab } from '../app/lab-context.tsx';
 import { pauseAfter } from './rates.ts';
+import type { Source } from './source.ts';
 import { useAnswering } from './use-live.ts';
-import { SharedSource, useValues } from './use-source.ts';
+import { useValues } from './use-source.ts';
 
 interface Count {
   readonly at: number;
@@ -25,7 +26,8 @@ interface Counted extends Count {
   readonly earlier: readonly Count[];
 }
 
-export const memberCounts = new SharedSource<Counted>({
+export const memberCounts: Source<Counted> = {
+  name: 'counts',
   async read({ get, now }, before) {
     const answer = await get(getRawDebugVars);
     if (!answer.ok) return answer;
@@ -41,7 +43,7 @@ export const memberCounts = new SharedSource<Counted>({
     });
   },
   everyMs: (value) => pauseAfter(value?.bytes ?? 0),
-});
+};
 
 export const arrivalKey = ({ db, rp, measurement }: Arrival): string => JSON.stringify([db, rp, measurement]);
 

@@ -11,8 +11,9 @@ import { listTasks, listTemplates } from '../../../member/api/routes/tasks.ts';
 import { present } from '../../../member/base/errors/assert.ts';
 import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { learnFacts } from '../tasks/task-facts.ts';
+import type { Source } from './source.ts';
 import { stateFields, taskFields, templateFields, type ListedTask, type ListedTemplate } from './tasks.ts';
-import { SharedSource, useUnread, useValues } from './use-source.ts';
+import { useUnread, useValues } from './use-source.ts';
 import { useAnswering } from './use-live.ts';
 
 export interface Catalog {
@@ -119,10 +120,11 @@ export async function readCatalog(reading: Reading, before: Catalog | null): Pro
 }
 
 /** Changes made in a terminal must appear within two seconds, unless there are very many tasks. */
-export const catalogs = new SharedSource<Catalog>({
+export const catalogs: Source<Catalog> = {
+  name: 'catalog',
   read: readCatalog,
   everyMs: (value) => Math.max(1_100, 3 * (value?.tasks.length ?? 0)),
-});
+};
 
 export function useCatalogs(members: readonly string[]): ReadonlyMap<string, Catalog> {
   return useValues(catalogs, members);

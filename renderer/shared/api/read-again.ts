@@ -1,12 +1,14 @@
-/** Callbacks that refetch data from the members. They all run as soon as the app has changed something on a member. */
-const readers = new Set<() => void>();
+import { invalidateShown } from '../query/query-client.ts';
 
-/** Calls `read` whenever the app has changed something on a member. Returns a function that unsubscribes. */
-export function onChange(read: () => void): () => void {
-  readers.add(read);
-  return () => readers.delete(read);
+let changes = 0;
+
+/** Call it once the app has changed something on a member. The views then read their data again. */
+export function readAgain(): void {
+  changes += 1;
+  invalidateShown();
 }
 
-export function readAgain(): void {
-  for (const read of readers) read();
+/** For a reading that keeps parts of its last answer, and must know whether there has been a change since. */
+export function changeCount(): number {
+  return changes;
 }

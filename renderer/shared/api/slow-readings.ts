@@ -1,14 +1,14 @@
 /** Scripts and handlers rarely change, so the screens that only count them read them slowly. */
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { useStable } from '../../ui/use-stable.ts';
-import { useLab, useWorldParts } from '../app/lab-context.tsx';
+import { useWorldParts } from '../app/lab-context.tsx';
+import { nothingYet, type Live } from '../query/live.ts';
 import { catalogs, type Catalog } from './catalog.ts';
-import { nothingYet } from './poll.ts';
 import { useHandlers } from './topics.ts';
-import { useAnswering, useAsked, type Live } from './use-live.ts';
-import { usePicked } from './use-source.ts';
+import { useAnswering, useAsked } from './use-live.ts';
+import { useLives } from './use-source.ts';
 
 const catalogMs = 60_000;
 /** The handlers of more topics are read one by one, within the member's budget. */
@@ -26,14 +26,8 @@ export function useLastAnswering(): string | null {
 }
 
 export function useSlowCatalog(member: string | null): Live<Catalog> {
-  const { bridge } = useLab();
-  useEffect(() => {
-    if (member === null) return undefined;
-    return catalogs.of(bridge).follow(member, '', { everyMs: catalogMs, isBackground: true });
-  }, [bridge, member]);
-
-  const [live] = usePicked(catalogs, (lives) => [lives.get(member ?? '')]);
-  return live ?? nothingYet;
+  const lives = useLives(catalogs, member === null ? [] : [member], { everyMs: catalogMs, isBackground: true });
+  return lives.get(member ?? '') ?? nothingYet;
 }
 
 /** Each topic that has handlers, with those. They are null until they have been read. */

@@ -3,7 +3,7 @@ import { taskCounts, type TaskCounts } from '../../../electron/contract/task-cou
 import { listTasks } from '../../../member/api/routes/tasks.ts';
 import { ok } from '../../../member/base/errors/result.ts';
 import { wallNow } from '../../ui/clock.ts';
-import { SharedSource } from './use-source.ts';
+import type { Source } from './source.ts';
 
 export interface TaskFigures extends TaskCounts {
   readonly at: number;
@@ -22,7 +22,8 @@ function nextFigures(counts: TaskCounts, at: number, before: TaskFigures | undef
   return { ...counts, at, recent: { ms: at - before.at, input: counts.input - before.input } };
 }
 
-export const taskFigures = new SharedSource<Figures>({
+export const taskFigures: Source<Figures> = {
+  name: 'task-figures',
   async read({ get }, before) {
     const list = await get(listTasks({ fields: ['stats'] }));
     if (!list.ok) return list;
@@ -34,4 +35,4 @@ export const taskFigures = new SharedSource<Figures>({
     return ok(figures);
   },
   everyMs: (value) => Math.min(10_000, 2_000 + 12 * (value?.size ?? 0)),
-});
+};

@@ -6,8 +6,9 @@ import { mayHaveHandlers } from '../../../member/api/odd-entries.ts';
 import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { listHandlers } from '../../../member/api/routes/topics.ts';
 import { ok, type Result } from '../../../member/base/errors/result.ts';
+import type { Live } from '../query/live.ts';
 import type { MemberApi } from './member-api.ts';
-import { useLivePaths, type Live } from './use-live.ts';
+import { useLivePaths } from './use-live.ts';
 
 export interface TopicHandlers {
   /** Sorted by ID. This is not an execution order: each handler has its own queue. Null until the first response. */

@@ -10,9 +10,10 @@ import { wallNow } from '../../ui/clock.ts';
 import { LabProvider } from '../app/lab-context.tsx';
 import { memberApi } from './member-api.ts';
 import { change, read as readRequest } from '../../../member/api/routes/route.ts';
+import { hurry } from '../query/query-client.ts';
 import { useEachLive, useLive, useLivePaths } from './use-live.ts';
 import { readAgain } from './read-again.ts';
-import { SharedSource, useValues } from './use-source.ts';
+import { useValues } from './use-source.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
@@ -111,7 +112,7 @@ test('a component that replaces another one does not read their source again, un
   const { bridge } = new FakeHost({ state: aHost() });
   const handle = { bridge, feed: feedWorld(bridge, wallNow) };
   const read = vi.fn(async () => ({ ok: true, value: 'megabytes' }));
-  const source = new SharedSource({ read, everyMs: () => 60_000 });
+  const source = { name: 'large', read, everyMs: () => 60_000 };
   const View = () => useValues(source, ['kapacitor-1']).get('kapacitor-1');
   const page = (task: string) => (
     <LabProvider handle={handle}>
@@ -124,6 +125,6 @@ test('a component that replaces another one does not read their source again, un
     rerender(page(task));
   }
   expect([container.textContent, read.mock.calls.length]).toEqual(['megabytes', 1]);
-  await act(async () => source.of(bridge).hurry());
+  await act(async () => hurry(bridge, source.name));
   expect(read).toHaveBeenCalledTimes(2);
 });

@@ -1,18 +1,18 @@
 /**
- * The shared source for single paths of the members' HTTP API. A path is polled once, as often as the most demanding
+ * Reads single paths of the members' HTTP API. A path is polled once, as often as the most demanding
  * component needs it. After a failure, the last value is kept, along with its age and the error.
  */
-import { useEffect, useMemo } from 'react';
+import { useMemo } from 'react';
 import { z } from 'zod';
 import { toHostResult } from '../../../electron/contract/api-answers.ts';
 import { checkJson } from '../../../member/api/client.ts';
 import type { ReadRequest } from '../../../member/api/routes/route.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useHost, useIsLab, useLab, useMemberNames } from '../app/lab-context.tsx';
-import { nothingYet, type Live } from './poll.ts';
-import { keyOf, SharedSource, usePicked } from './use-source.ts';
-
-export type { Live };
+import { isUnread, nothingYet, type Live } from '../query/live.ts';
+import type { Question } from '../query/question.ts';
+import { useQuestions, wholeLive } from '../query/use-question.ts';
+import { readingOf } from './source.ts';
 
 const pollMs = 1_500;
 
@@ -20,11 +20,6 @@ const pollMs = 1_500;
 const answer = z.unknown().transform((json) => ({ json, checked: new WeakMap<z.ZodType, Checked<unknown>>() }));
 type Answer = z.infer<typeof answer>;
 type Checked<T> = ReturnType<typeof toHostResult<T>>;
-
-const answers = new SharedSource<Answer>({
-  read: ({ get }, _before, path) => get({ method: 'GET', path, response: answer }),
-  everyMs: () => pollMs,
-});
 
 interface LiveOptions {
   readonly everyMs?: number;
@@ -42,7 +37,7 @@ export function useEachLive<T>(
   { path, response }: ReadRequest<T>,
   { everyMs = pollMs }: LiveOptions = {},
 ): ReadonlyMap<string, Live<T>> {
-  const lives = useSources(
+  const lives = useCheckedPaths(
     members.map((member) => [member, path]),
     response,
     everyMs,
@@ -59,50 +54,59 @@ export function useLivePaths<T>(
   requests: readonly ReadRequest<T>[],
   { everyMs = pollMs, urgent }: LiveOptions & { readonly urgent?: readonly ReadRequest[] | undefined } = {},
 ): ReadonlyMap<string, Live<T>> {
-  const sourcesOf = (some: readonly ReadRequest[]): readonly Source[] =>
+  const pathsOf = (some: readonly ReadRequest[]): readonly MemberPath[] =>
     member === null ? [] : some.map(({ path }) => [member, path]);
-  const lives = useSources(sourcesOf(requests), requests[0]?.response, everyMs, urgent && sourcesOf(urgent));
+  const lives = useCheckedPaths(pathsOf(requests), requests[0]?.response, everyMs, urgent && pathsOf(urgent));
   return useMemo(() => new Map(Array.from(lives, ([[, path], live]) => [path, live])), [lives]);
 }
 
-/** A member's name and a path. */
-type Source = readonly [member: string, path: string];
+type MemberPath = readonly [member: string, path: string];
 
-/** Has only the sources that have been read, or have failed. */
-function useSources<T>(
-  sources: readonly Source[],
+/** Has only the paths that have been read, or have failed. */
+function useCheckedPaths<T>(
+  paths: readonly MemberPath[],
   schema: z.ZodType<T> | undefined,
   everyMs: number,
-  urgent?: readonly Source[],
-): readonly (readonly [Source, Live<T>])[] {
-  const wanted = useStable(sources);
-  usePaths(useStable(urgent ?? null) ?? wanted, urgent === undefined ? everyMs : pollMs, false);
-  usePaths(urgent === undefined ? none : wanted, everyMs, true);
-  const keys = useMemo(() => wanted.map((source) => keyOf(...source)), [wanted]);
-  const lives = usePicked(answers, (all) => keys.map((key) => all.get(key)));
+  urgent?: readonly MemberPath[],
+): readonly (readonly [MemberPath, Live<T>])[] {
+  const wanted = useStable(paths);
+  const inFront = usePaths(useStable(urgent ?? null) ?? wanted, urgent === undefined ? everyMs : pollMs, false);
+  const inBackground = usePaths(urgent === undefined ? none : wanted, everyMs, true);
+  const lives = urgent === undefined ? inFront : inBackground;
   return useMemo(
     () =>
-      wanted.flatMap((source, at) => {
-        const live = lives[at];
-        return live === undefined || schema === undefined
-          ? []
-          : [[source, withSchema(live, source[1], schema)] as const];
+      wanted.flatMap((path, at) => {
+        const live = lives[at] ?? nothingYet;
+        return isUnread(live) || schema === undefined ? [] : [[path, withSchema(live, path[1], schema)] as const];
       }),
     [lives, wanted, schema],
   );
 }
 
-const none: readonly Source[] = [];
+const none: readonly MemberPath[] = [];
 
-function usePaths(sources: readonly Source[], everyMs: number, isBackground: boolean): void {
-  const { bridge } = useLab();
-  useEffect(() => {
-    const lines = new Map(sources.map(([member]) => [member, { last: Promise.resolve() }]));
-    const stops = sources.map(([member, path]) =>
-      answers.of(bridge).follow(member, path, { everyMs, isBackground, line: lines.get(member) }),
-    );
-    return () => stops.forEach((stop) => stop());
-  }, [bridge, sources, everyMs, isBackground]);
+function usePaths(paths: readonly MemberPath[], everyMs: number, isBackground: boolean): readonly Live<Answer>[] {
+  const questions = useMemo(() => pathQuestions(paths, everyMs, isBackground), [paths, everyMs, isBackground]);
+  return useQuestions(useLab().bridge, questions, wholeLive<Answer>);
+}
+
+/** A member's routine readings take turns, so that many of them don't crowd out those of other components. */
+function pathQuestions(paths: readonly MemberPath[], everyMs: number, isBackground: boolean): Question<Answer>[] {
+  const lastInLine = new Map<string, Promise<unknown>>();
+  return paths.map(([member, path]) => ({
+    key: ['api.read', member, path],
+    everyMs,
+    isBackground,
+    keeps: 'fallback',
+    read(attempt) {
+      const get = () => readingOf(member, attempt).get({ method: 'GET', path, response: answer });
+      if (!attempt.isRoutine) return get();
+
+      const result = (lastInLine.get(member) ?? Promise.resolve()).then(get);
+      lastInLine.set(member, result);
+      return result;
+    },
+  }));
 }
 
 function withSchema<T>({ value, ...live }: Live<Answer>, path: string, schema: z.ZodType<T>): Live<T> {

@@ -16,6 +16,7 @@ import { filmBridge, noteFilmRefused } from '../playback/film-tab.ts';
 import { notePassed } from './course.ts';
 import type { LabHandle } from './lab-context.tsx';
 import { presentOnly } from '../playback/present-only.ts';
+import { forget } from '../query/query-client.ts';
 import { freshTab, goTo, isScreen, session, tabPart, type TabPart } from './session.ts';
 
 export interface ClusterTab {
@@ -164,7 +165,7 @@ export class ClusterTabs {
 
   private reopen(name: string): void {
     const [old] = this.store.getState().tabs;
-    old?.handle.feed.close();
+    if (old !== undefined) release(old.handle);
     this.links.leave(name);
     this.store.setState({ tabs: [] });
     this.open(name);
@@ -201,7 +202,7 @@ export class ClusterTabs {
     const next = tabs[at + 1] ?? tabs[at - 1];
     if (next === undefined) return;
     if (session.getState().cluster === name) this.open(next.name);
-    tab.handle.feed.close();
+    release(tab.handle);
     this.resting.delete(name);
     this.links.leave(name);
     this.store.setState({ tabs: tabs.filter((one) => one !== tab) });
@@ -221,7 +222,7 @@ export class ClusterTabs {
       // React may unmount and immediately remount, so wait before closing the connection.
       queueMicrotask(() => {
         if (shown > 0) return;
-        handle.feed.close();
+        release(handle);
         if (!this.store.getState().tabs.some((each) => each.name === name)) this.links.leave(name);
       });
     };
@@ -273,6 +274,12 @@ export class ClusterTabs {
       else noteFilmRefused(file, opened.error);
     });
   }
+}
+
+function release({ bridge, feed }: LabHandle): void {
+  feed.close();
+  // All films share one bridge.
+  if (bridge !== filmBridge) forget(bridge);
 }
 
 function stopExercise({ bridge, feed }: LabHandle): void {

@@ -1,8 +1,11 @@
 /** Polls the lab's inbox for deliveries. Each poll asks only for those that are new since the last one. */
-import { useEffect, useState } from 'react';
+import { useMemo } from 'react';
 import type { InboxDelivery, InboxPage } from '../../../electron/contract/inbox.ts';
-import { onChange } from '../api/read-again.ts';
+import { ok } from '../../../member/base/errors/result.ts';
 import { useIsLab, useLab } from '../app/lab-context.tsx';
+import type { Live } from '../query/live.ts';
+import type { Question } from '../query/question.ts';
+import { useQuestions, onlyValue } from '../query/use-question.ts';
 
 const everyMs = 1_000;
 const kept = 1_000;
@@ -14,42 +17,29 @@ interface InboxRead {
   readonly error: string | null;
 }
 
+type Deliveries = readonly InboxDelivery[];
+
+const inbox: Question<Deliveries> = {
+  key: ['inbox.read'],
+  everyMs,
+  async read({ target, before, isRoutine }) {
+    // After a change, older deliveries may be back: emptying the inbox only hides them, and can be undone.
+    const isWhole = !isRoutine || before.error !== null;
+    const answer = await target.request('inbox.read', { after: isWhole ? 0 : (before.value?.[0]?.seq ?? 0) });
+    return answer.ok ? ok(withPage(before.value ?? [], answer.value)) : answer;
+  },
+};
+
+const errorText = ({ error }: Live<Deliveries>): string | null => error?.message ?? null;
+
+/** The component renders only when something has changed, and not after each poll. */
 export function useInbox(): InboxRead {
-  const isLab = useIsLab();
   const { bridge } = useLab();
-  const [known, setKnown] = useState<readonly InboxDelivery[] | null>(null);
-  const [error, setError] = useState<string | null>(null);
-  useEffect(() => {
-    if (!isLab) return undefined;
-    let isOver = false;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let last = 0;
-    const read = async (): Promise<void> => {
-      clearTimeout(timer);
-      const answer = await bridge.request('inbox.read', { after: last });
-      if (isOver) return;
-      setError(answer.ok ? null : answer.error.message);
-      if (answer.ok) {
-        last = answer.value.deliveries.at(-1)?.seq ?? last;
-        setKnown((before) => withPage(before ?? [], answer.value));
-      }
-      clearTimeout(timer);
-      timer = setTimeout(() => void read(), everyMs);
-    };
-    const stop = onChange(() => {
-      // Refetch everything after any change by the user, because older deliveries may be back: emptying the inbox only
-      // hides them, and can be undone.
-      last = 0;
-      void read();
-    });
-    void read();
-    return () => {
-      isOver = true;
-      clearTimeout(timer);
-      stop();
-    };
-  }, [bridge, isLab]);
-  return { deliveries: known, error };
+  const isLab = useIsLab();
+  const questions = useMemo(() => (isLab ? [inbox] : []), [isLab]);
+  const [deliveries = null] = useQuestions(bridge, questions, onlyValue<Deliveries>);
+  const [error = null] = useQuestions(bridge, questions, errorText);
+  return { deliveries, error };
 }
 
 /** Merges a newly fetched page of deliveries (oldest first) into `known` (newest first). */

@@ -13,6 +13,8 @@ import { Icon } from '../../ui/icon.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { moveDrafts } from '../app/drafts.ts';
 import { useHost, useLab } from '../app/lab-context.tsx';
+import { hostCall } from '../query/question.ts';
+import { useQuestion } from '../query/use-question.ts';
 import { fileDraftName, useFolderDialog, useProject } from './use-project.ts';
 
 /** The button in the header of a cluster that follows no folder. */
@@ -159,13 +161,6 @@ function Browse({
 /** Null while the path is not that of a folder, as happens while it is typed. */
 function useListing(dir: string | null): FolderListing | null {
   const { bridge } = useLab();
-  const [listing, setListing] = useState<FolderListing | null>(null);
-  useEffect(() => {
-    let isOver = false;
-    void bridge
-      .request('project.browse', { dir })
-      .then((answer) => isOver || setListing(answer.ok ? answer.value : null));
-    return () => void (isOver = true);
-  }, [bridge, dir]);
-  return listing;
+  return useQuestion(bridge, hostCall('project.browse', { dir }, { afterChange: 'never' }), { keepsPrevious: true })
+    .value;
 }

@@ -1,5 +1,5 @@
 /** The InfluxDB that a rule's view reads, with its login. */
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo } from 'react';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { ViewJob } from '../../../member/api/rule-view.ts';
 import { useAnswering } from '../api/use-live.ts';
@@ -7,6 +7,8 @@ import { useTabs } from '../app/cluster-tabs.ts';
 import { useHost, useIsLost, useLab } from '../app/lab-context.tsx';
 import { addressWithLogin, useClusterInflux } from '../backtest/cluster-influx.ts';
 import { useInfluxChoice } from '../backtest/influx-choice.tsx';
+import { hostCall } from '../query/question.ts';
+import { useQuestion } from '../query/use-question.ts';
 
 export type Access = Pick<ViewJob, 'influx' | 'skipVerify'>;
 
@@ -52,23 +54,13 @@ function useLastKnown(address: string, isCutOff: boolean): string {
 function useReportedInflux(isWanted: boolean): string | null | undefined {
   const { window: link } = useTabs();
   const name = useHost(({ connection }) => connection?.settings.name);
-  const [address, setAddress] = useState<string | null>();
+  const question =
+    isWanted && name !== undefined
+      ? hostCall('connections.influx', { name }, { settleMs: patienceMs, afterChange: 'never' })
+      : null;
+  const { value, error, isPrevious } = useQuestion(link, question, { keepsPrevious: true });
 
-  useEffect(() => {
-    if (!isWanted || name === undefined) return undefined;
-
-    const ask = async (): Promise<void> => {
-      const answer = await link.request('connections.influx', { name });
-      setAddress(answer.ok ? answer.value : null);
-    };
-
-    const timer = setTimeout(() => void ask(), patienceMs);
-    return () => {
-      clearTimeout(timer);
-      // A failure says nothing about the members once they are back.
-      setAddress((before) => before ?? undefined);
-    };
-  }, [link, name, isWanted]);
-
-  return name === undefined ? null : address;
+  if (name === undefined) return null;
+  // An earlier failure says nothing about the members once they are back.
+  return error !== null && !isPrevious ? null : (value ?? undefined);
 }

@@ -1,14 +1,15 @@
 /** Has the host replay a rule on InfluxDB's points, and keeps the result fresh while it is visible. */
-import { useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import type { TaskContent } from '../../../electron/contract/rule-change.ts';
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import type { ViewAnswer, ViewQuestion } from '../../../member/base/rules/rule-view.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useIsLab, useIsPast, useLab } from '../app/lab-context.tsx';
 import { useSession } from '../app/session.ts';
+import { useQuestion } from '../query/use-question.ts';
 import { haltAfter, permitReading, useConsents, useHalt } from './read-permits.ts';
 import { useAccess, type Access } from './use-access.ts';
-import { ViewPoller, type LastRead } from './view-poller.ts';
+import { newReader, viewQuestion } from './view-question.ts';
 import { findTrouble, type ViewTrouble } from './view-trouble.ts';
 
 /** The answer that has a replay. */
@@ -39,15 +40,6 @@ export interface ViewRange {
   readonly backtest?: Access;
 }
 
-interface Answered {
-  readonly seen: Seen | null;
-  readonly last: ViewAnswer | null;
-  /** The question that `last` answers. */
-  readonly question: unknown;
-}
-
-const unanswered: Answered = { seen: null, last: null, question: null };
-
 /** Keeps asking the host this question. If `asked` is null, nothing is read. */
 export function useRuleView(asked: ViewQuestion<ScriptVersion> | null, wanted: ViewRange): ViewState {
   const { bridge } = useLab();
@@ -62,41 +54,40 @@ export function useRuleView(asked: ViewQuestion<ScriptVersion> | null, wanted: V
   const consents = useConsents(rule);
   const halt = useHalt(server, rule);
 
-  const [answered, setAnswered] = useState(unanswered);
-  const lastRead = useRef<LastRead | null>(null);
+  const [reader, setReader] = useState(newReader);
+  const isOwnData = isLab || range.backtest !== undefined;
+  const usualEveryMs = isLab ? 2_000 : 30_000;
 
-  useEffect(() => {
-    if (question === null || typeof access === 'string') return undefined;
+  const replay =
+    question === null || typeof access === 'string'
+      ? null
+      : viewQuestion({
+          reader,
+          question,
+          job: { ...access, agreed: isOwnData ? 'all' : [...consents] },
+          range,
+          everyMs: range.everyMs === undefined ? usualEveryMs : range.everyMs,
+          isHalted: halt !== undefined,
+          onFailure: (failure) => {
+            if (!isLab && halt === undefined) haltAfter(failure, server, rule);
+          },
+        });
+  const { value } = useQuestion(bridge, replay, { keepsPrevious: true });
 
-    const isOwnData = isLab || range.backtest !== undefined;
-    const usualEveryMs = isLab ? 2_000 : 30_000;
-
-    const poller = new ViewPoller({
-      bridge,
-      job: { ...question, ...access, agreed: isOwnData ? 'all' : [...consents] },
-      range,
-      everyMs: range.everyMs === undefined ? usualEveryMs : range.everyMs,
-      isHalted: halt !== undefined,
-      lastRead,
-      onFailure: (failure) => {
-        if (!isLab && halt === undefined) haltAfter(failure, server, rule);
-      },
-      onAnswer: (last) => setAnswered(({ seen }) => ({ seen: last.kind === 'seen' ? last : seen, last, question })),
-    });
-
-    poller.start();
-    return () => poller.stop();
-  }, [bridge, isLab, question, range, access, consents, halt, server, rule]);
+  // The last replay stays while a later one fails.
+  const [seen, setSeen] = useState<Seen | null>(null);
+  const last = value?.answer ?? null;
+  if (last?.kind === 'seen' && last !== seen) setSeen(last);
 
   const allow = (consent: string | null): void => {
-    lastRead.current = null;
+    setReader(newReader());
     permitReading(server, rule, consent);
   };
 
   return {
-    seen: answered.seen,
-    trouble: findTrouble(access, answered.last, halt),
-    isBusy: question !== null && typeof access !== 'string' && answered.question !== question,
+    seen,
+    trouble: findTrouble(access, last, halt),
+    isBusy: replay !== null && value?.question !== question,
     allow,
   };
 }

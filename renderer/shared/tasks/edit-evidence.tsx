@@ -1,11 +1,12 @@
 /** Shows what an edited rule does, while the user is asked to confirm its save. It never holds the save up. */
 import { Check, TriangleAlert } from 'lucide-react';
-import { useEffect, useState, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import type { RolloutCheck } from '../../../electron/contract/connections.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { Icon } from '../../ui/icon.tsx';
 import type { TaskContent } from '../api/tasks.ts';
 import { useLab } from '../app/lab-context.tsx';
+import { useQuestion } from '../query/use-question.ts';
 import { useAccess } from '../rule-view/use-access.ts';
 import { tryEdit } from './edit-trial.ts';
 
@@ -24,18 +25,19 @@ export function EditEvidence({
 }): ReactElement {
   const { bridge } = useLab();
   const access = useAccess();
-  const [tried, setTried] = useState<readonly Line[] | null>(null);
+  const { value, error } = useQuestion(
+    bridge,
+    typeof access === 'string'
+      ? null
+      : {
+          key: ['edit-trial', member, content, access],
+          read: () => tryEdit(bridge, member, content, { ...access, toMs: Math.floor(wallNow()) }),
+          afterChange: 'never',
+        },
+    { keepsPrevious: true },
+  );
 
-  useEffect(() => {
-    if (typeof access === 'string') return undefined;
-
-    let isWanted = true;
-    void tryEdit(bridge, member, content, { ...access, toMs: Math.floor(wallNow()) }).then(
-      (checks) => isWanted && setTried(checks.ok ? checks.value : [untried(checks.error.message)]),
-    );
-    return () => void (isWanted = false);
-  }, [bridge, member, content, access]);
-
+  const tried: readonly Line[] | null = error === null ? value : [untried(error.message)];
   const lines = access === 'off' || access === 'no-influx' ? [untried(causes[access])] : tried;
   return (
     <div role="status" aria-label="What it does" className="grid shrink-0 content-start gap-1.5">

@@ -4,8 +4,9 @@ import { getSharedTasks } from '../../../member/api/routes/cluster.ts';
 import { type SharedTasksView } from '../../../member/api/shared-tasks.ts';
 import { ok } from '../../../member/base/errors/result.ts';
 import { useCatalogs } from '../api/catalog.ts';
+import type { Source } from '../api/source.ts';
 import { useAnswering } from '../api/use-live.ts';
-import { SharedSource, useValues } from '../api/use-source.ts';
+import { useValues } from '../api/use-source.ts';
 import { presentHost, useHasOriginalApi, useLab, useMemberNames } from '../app/lab-context.tsx';
 
 /** What counts for a server that has no such route. */
@@ -16,13 +17,14 @@ const unshared: SharedTasksView = {
   loaded: { tasks: [], templates: [] },
 };
 
-const sharedLists = new SharedSource<SharedTasksView>({
+const sharedLists: Source<SharedTasksView> = {
+  name: 'shared-tasks',
   async read({ get }) {
     const list = await get(getSharedTasks);
     return !list.ok && list.error.code === 'not-found' ? ok(unshared) : list;
   },
   everyMs: (value) => (value?.enabled === false ? 30_000 : 3_000 + 5 * (value?.shared.tasks.length ?? 0)),
-});
+};
 
 export interface Definition {
   readonly id: string;

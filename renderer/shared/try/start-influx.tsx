@@ -1,7 +1,9 @@
 import { Database } from 'lucide-react';
-import { useEffect, useState, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { Button } from '../../ui/button.tsx';
 import { useLab } from '../app/lab-context.tsx';
+import { hostCall } from '../query/question.ts';
+import { useQuestion } from '../query/use-question.ts';
 
 interface StartInfluxProps {
   /** Says what needs InfluxDB. */
@@ -18,21 +20,16 @@ const looks = {
 /** Offers to give the lab an InfluxDB, or says how to install one. */
 export function StartInflux({ why, alternative }: StartInfluxProps): ReactElement {
   const { bridge } = useLab();
-  /** Null if `influxd` is installed, and undefined until that is known. */
-  const [problem, setProblem] = useState<string | null>();
+  const hint = useQuestion(bridge, hostCall('data.influxHint', null));
+  const [failure, setFailure] = useState<string | null>(null);
   const [isStarting, setStarting] = useState(false);
-  useEffect(
-    () =>
-      void bridge
-        .request('data.influxHint', null)
-        .then((answer) => setProblem(answer.ok ? answer.value : answer.error.message)),
-    [bridge],
-  );
+  /** Null if `influxd` is installed, and undefined until that is known. */
+  const problem = failure ?? hint.error?.message ?? (hint.readAt === null ? undefined : hint.value);
   const start = async (): Promise<void> => {
     setStarting(true);
     const answer = await bridge.request('data.addInflux', null);
     setStarting(false);
-    if (!answer.ok) setProblem(answer.error.message);
+    if (!answer.ok) setFailure(answer.error.message);
   };
   return (
     <div className={alternative === undefined ? looks.panel : looks.bar}>

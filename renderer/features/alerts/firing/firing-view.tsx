@@ -20,6 +20,7 @@ import { useLives } from '../../../shared/api/use-source.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useAddress, useCanChange, useLab } from '../../../shared/app/lab-context.tsx';
 import { useWantedSearch } from '../../../shared/app/session.ts';
+import { hurry } from '../../../shared/query/query-client.ts';
 import { greyWhenStale, NoMatches, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
 import { ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { useRuleNames } from '../../../shared/tasks/rule-names.tsx';
@@ -363,7 +364,7 @@ function useReadWhenMoved(hasUnread: boolean, search: string): () => void {
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const onMoved = useCallback((): void => {
     clearTimeout(timer.current);
-    if (hasUnread) timer.current = setTimeout(() => firingLists.of(bridge).hurry(), settleMs);
+    if (hasUnread) timer.current = setTimeout(() => hurry(bridge, firingLists.name), settleMs);
   }, [bridge, hasUnread]);
   useEffect(() => {
     if (search !== '') onMoved();

@@ -1,11 +1,12 @@
 /** Reads the events that Chronograf's rules have written in some time, and keeps the newest of them up to date. */
-import { useEffect, useState } from 'react';
-import type { LabBridge } from '../../../../electron/contract/bridge.ts';
+import type { Answer } from '../../../../electron/contract/bridge.ts';
 import type { RaisedEvent, RaisedQuestion } from '../../../../electron/contract/raised-alerts.ts';
 import { parseLongDuration } from '../../../../member/base/time/duration.ts';
-import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
+import { ok } from '../../../../member/base/errors/result.ts';
 import { useLab } from '../../../shared/app/lab-context.tsx';
 import { useSharedInflux } from '../../../shared/backtest/influx-choice.tsx';
+import type { Attempt } from '../../../shared/query/question.ts';
+import { useQuestion } from '../../../shared/query/use-question.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import type { HistoryFilter } from './history-filter.ts';
 
@@ -20,6 +21,8 @@ export interface Raised {
 
 const [mostPieces, mostEvents] = [20, 20_000];
 const everyMs = 15_000;
+/** Somebody may still be typing the time. */
+const settleMs = 250;
 /** An event has the time of its data, and is written later. So this much is read again. */
 const lateMs = 15 * 60_000;
 
@@ -30,33 +33,25 @@ export function useRaised(time: HistoryFilter['time'] | null): {
 } {
   const { bridge } = useLab();
   const access = useSharedInflux();
-  const [known, setKnown] = useState({ time, access, raised: null as Raised | null, error: null as string | null });
-  useEffect(() => {
-    if (time === null) return undefined;
-    let [isOver, raised]: [boolean, Raised | null] = [false, null];
-    const refresh = async (): Promise<void> => {
-      const read = await readRaised(bridge, time, raised, () => isOver);
-      if (isOver) return;
-      if (read.ok) raised = read.value;
-      setKnown({ time, access, raised, error: read.ok ? null : read.error });
-      timer = setTimeout(() => void refresh(), everyMs);
-    };
-    // Somebody may still be typing the time.
-    let timer = setTimeout(() => void refresh(), 250);
-    return () => {
-      isOver = true;
-      clearTimeout(timer);
-    };
-  }, [access, bridge, time]);
-  return known.time === time && known.access === access ? known : { raised: null, error: null };
+  const { value, error } = useQuestion<Raised>(
+    bridge,
+    time === null
+      ? null
+      : {
+          key: ['raised', time, access],
+          read: (attempt) => readRaised(attempt, time),
+          everyMs,
+          settleMs,
+          afterChange: 'never',
+        },
+  );
+  return { raised: value, error: error?.message ?? null };
 }
 
 async function readRaised(
-  bridge: LabBridge,
+  { target, before: { value: before }, signal }: Attempt<Raised>,
   time: HistoryFilter['time'],
-  before: Raised | null,
-  hasLeft: () => boolean,
-): Promise<Result<Raised, string>> {
+): Promise<Answer<Raised>> {
   const untilMs = typeof time === 'string' ? Math.ceil(wallNow()) : Math.min(time.to, Math.ceil(wallNow()));
   const fromMs = Math.max(
     0,
@@ -65,10 +60,10 @@ async function readRaised(
   const freshMs = Math.max(fromMs, (before?.untilMs ?? 0) - lateMs);
   const events: RaisedEvent[] = [];
   let next: RaisedQuestion | null = freshMs < untilMs ? { fromMs: freshMs, untilMs, offset: 0 } : null;
-  for (let count = 0; next !== null && count < mostPieces && !hasLeft(); count++) {
+  for (let count = 0; next !== null && count < mostPieces && !signal.aborted; count++) {
     const question: RaisedQuestion = next;
-    const piece = await bridge.request('connection.raised', question);
-    if (!piece.ok) return err(piece.error.message);
+    const piece = await target.request('connection.raised', question);
+    if (!piece.ok) return piece;
     events.push(...piece.value.events);
     next = piece.value.next;
   }

@@ -1,5 +1,4 @@
 /** The silence that is open in the form. Firing opens it too. */
-import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Firing } from '../../../../member/api/firing-account.ts';
@@ -8,6 +7,8 @@ import type { SilenceView } from '../../../../member/api/silences.ts';
 import { useTabs } from '../../../shared/app/cluster-tabs.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { goTo, session, useSession } from '../../../shared/app/session.ts';
+import { hostCall } from '../../../shared/query/question.ts';
+import { useQuestion } from '../../../shared/query/use-question.ts';
 
 export interface OpenSilence {
   /** Without an ID, it is a new silence. */
@@ -51,10 +52,6 @@ export function matchFor(alerts: readonly Pick<Firing, 'topic' | 'id' | 'task'>[
 export function useAuthor(): string {
   const { window: link } = useTabs();
   const user = useHost((host) => host.connection?.settings.user ?? '');
-  const [account, setAccount] = useState('unknown');
-  useEffect(
-    () => void link.request('connections.account', null).then((answer) => answer.ok && setAccount(answer.value)),
-    [link],
-  );
-  return user === '' ? account : user;
+  const account = useQuestion(link, hostCall('connections.account', null, { afterChange: 'never' }));
+  return user === '' ? (account.value ?? 'unknown') : user;
 }

@@ -3,7 +3,7 @@
  * lab.
  */
 import { FilePen, Play } from 'lucide-react';
-import { useEffect, useMemo, useState, type ReactElement } from 'react';
+import { useMemo, useState, type ReactElement } from 'react';
 import type { Measurement } from '../../../../electron/contract/configuration.ts';
 import { measureCommand } from '../../../../electron/contract/config-command.ts';
 import { withTomlChange, type TomlChange } from '../../../../member/base/config/toml-text.ts';
@@ -14,6 +14,8 @@ import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useCanChange, useLab, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
 import { goTo } from '../../../shared/app/session.ts';
+import { hostCall } from '../../../shared/query/question.ts';
+import { useQuestion } from '../../../shared/query/use-question.ts';
 import { figure, goDuration, hourMinute } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
@@ -153,26 +155,17 @@ function useMeasurements(): {
   readonly run: (settings: readonly TomlChange[], keep: boolean) => Promise<void>;
 } {
   const { bridge } = useLab();
-  const [past, setPast] = useState<readonly Measurement[]>([]);
+  const past = useQuestion(bridge, hostCall('measure.past', null));
   const [isRunning, setRunning] = useState(false);
-  useEffect(() => {
-    let isShown = true;
-    void bridge.request('measure.past', null).then((answer) => {
-      if (isShown && answer.ok) setPast(answer.value);
-    });
-    return () => {
-      isShown = false;
-    };
-  }, [bridge]);
   return {
-    past,
+    past: past.value ?? [],
     isRunning,
     async run(settings, keep) {
       setRunning(true);
       const answer = await bridge.request('measure.run', { settings: [...settings], keep });
       setRunning(false);
       readAgain();
-      if (answer.ok) return setPast((known) => [...known, answer.value]);
+      if (answer.ok) return;
       const title = 'Could not measure the effect of these settings.';
       showNote({
         title,

@@ -1,7 +1,9 @@
 /** Reads the measurements, fields and tags that a connection's InfluxDB has. */
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { HostError, StoredMeasurement } from '../../../../electron/contract/requests.ts';
 import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
+import { hostCall } from '../../../shared/query/question.ts';
+import { useQuestion } from '../../../shared/query/use-question.ts';
 
 interface Stored {
   /** Null until they have been read, and in a lab. */
@@ -24,22 +26,8 @@ export function useStoredMeasurements({ isEnabled = true, ruleMeasurements }: St
   const { bridge } = useLab();
   const isLab = useIsLab();
   const [firstMeasurements] = useState(ruleMeasurements);
-  const isWanted = isEnabled && !isLab;
-  const [state, setState] = useState<Stored>({ stored: null, error: null });
+  const question = hostCall('connection.measurements', firstMeasurements, { afterChange: 'never' });
+  const { value, error } = useQuestion(bridge, isEnabled && !isLab ? question : null, { keepsPrevious: true });
 
-  useEffect(() => {
-    let isUnmounted = false;
-    const read = async (): Promise<void> => {
-      const answer = await bridge.request('connection.measurements', firstMeasurements);
-      if (!isUnmounted)
-        setState(answer.ok ? { stored: answer.value, error: null } : { stored: null, error: answer.error });
-    };
-
-    if (isWanted) void read();
-    return () => {
-      isUnmounted = true;
-    };
-  }, [bridge, isWanted, firstMeasurements]);
-
-  return state;
+  return { stored: value, error };
 }

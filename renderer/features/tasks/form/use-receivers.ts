@@ -1,5 +1,4 @@
 /** Reads from the members everything that a cluster sends to. */
-import { useCallback, useEffect, useState } from 'react';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import { listTopics } from '../../../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
@@ -7,31 +6,31 @@ import { readCatalog } from '../../../shared/api/catalog.ts';
 import { useMemberApi, type MemberApi } from '../../../shared/api/member-api.ts';
 import { plainFailure } from '../../../shared/api/plain-failure.ts';
 import { readHandlers } from '../../../shared/api/topics.ts';
-import { useHost } from '../../../shared/app/lab-context.tsx';
+import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
+import { useQuestion } from '../../../shared/query/use-question.ts';
 import { listEntries } from '../../../shared/services/entries.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import { wallNow } from '../../../ui/clock.ts';
-import { useStable } from '../../../ui/use-stable.ts';
 import { receiversOf, type Receiver } from './receivers.ts';
 
 type Receivers = Result<readonly Receiver[], string>;
 
 /** `read` is null until every member has answered, and an error if one of them has failed. `again` reads anew. */
-export function useReceivers(names: readonly string[]) {
+export function useReceivers(members: readonly string[]) {
+  const { bridge } = useLab();
   const api = useMemberApi();
-  const members = useStable(names);
 
   // A topic that has handlers but no events yet may be missing from a member's own list.
-  const topics = useStable(useHost((host) => host.topics).map(({ topic }) => topic));
-  const [read, setRead] = useState<Receivers | null>(null);
+  const topics = useHost((host) => host.topics).map(({ topic }) => topic);
+  const read = async () =>
+    ok(mergeAnswers(await Promise.all(members.map((member) => readReceivers(api, member, topics)))));
 
-  const again = useCallback((): void => {
-    const reading = members.map((member) => readReceivers(api, member, topics));
-    void Promise.all(reading).then((answers) => setRead(mergeAnswers(answers)));
-  }, [api, members, topics]);
-
-  useEffect(again, [again]);
-  return { read, again };
+  const { value, again } = useQuestion(
+    bridge,
+    { key: ['receivers', members, topics], read, afterChange: 'never' },
+    { keepsPrevious: true },
+  );
+  return { read: value, again };
 }
 
 /** Each receiver appears once, with the tasks that reach it on any member. */

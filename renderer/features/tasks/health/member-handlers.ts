@@ -7,13 +7,15 @@ import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import { mayHaveHandlers } from '../../../../member/api/odd-entries.ts';
 import { checkHandler, listHandlers } from '../../../../member/api/routes/topics.ts';
 import { ok } from '../../../../member/base/errors/result.ts';
-import { onChange } from '../../../shared/api/read-again.ts';
-import { SharedSource } from '../../../shared/api/use-source.ts';
+import { changeCount } from '../../../shared/api/read-again.ts';
+import type { Source } from '../../../shared/api/source.ts';
 import { listEntries } from '../../../shared/services/entries.ts';
 import { globalKinds } from '../form/receivers.ts';
 
-/** Rises whenever handlers may have changed. A reading of an earlier generation is outdated. */
-let currentGeneration = 0;
+let outdatings = 0;
+
+/** Rises whenever handlers may have changed, as by any change that the app sends. A reading of an earlier one is outdated. */
+const currentGeneration = (): number => outdatings + changeCount();
 
 interface TopicReading {
   /** Null if the read has failed. */
@@ -38,17 +40,14 @@ const oldestMs = 600_000;
 /** The topics of each task on screen. `useSending` adds a task's list while it is shown. */
 export const shownTopics = new Set<readonly string[]>();
 
-export const outdateHandlers = (): void => void currentGeneration++;
+export const outdateHandlers = (): void => void outdatings++;
 
-// Any change that the app sends to a member may concern handlers.
-onChange(outdateHandlers);
-
-export const memberHandlers = new SharedSource<ReadHandlers>({ read: fetchHandlers, everyMs: () => 2_000 });
+export const memberHandlers: Source<ReadHandlers> = { name: 'handlers', read: fetchHandlers, everyMs: () => 2_000 };
 
 /** Reads the topics on screen that are new or outdated, or else the one whose turn it is. */
 async function fetchHandlers({ get, getAtOnce = get, now }: Reading, before: ReadHandlers | null) {
   // A change during the requests must outdate their answers, so the generation is noted first.
-  const generation = currentGeneration;
+  const generation = currentGeneration();
   const topics = new Map(before?.topics);
   const shown = [...new Set([...shownTopics].flat())];
   const outdated = shown.filter((topic) => isOutdated(topics.get(topic), now));
@@ -71,7 +70,7 @@ async function fetchHandlers({ get, getAtOnce = get, now }: Reading, before: Rea
 }
 
 function isOutdated(reading: TopicReading | undefined, now: number): boolean {
-  return reading?.generation !== currentGeneration || now - reading.at > oldestMs;
+  return reading?.generation !== currentGeneration() || now - reading.at > oldestMs;
 }
 
 /** The topic whose reading is the oldest, as a list of at most one. */

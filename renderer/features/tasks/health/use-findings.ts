@@ -5,9 +5,11 @@ import type { LabMember } from '../../../../electron/contract/state.ts';
 import { listTasks } from '../../../../member/api/routes/tasks.ts';
 import type { ReportedReceiver, TaskFindings } from '../../../../member/api/task-health.ts';
 import { ok } from '../../../../member/base/errors/result.ts';
-import { catalogs } from '../../../shared/api/catalog.ts';
-import { SharedSource, usePicked, useValues } from '../../../shared/api/use-source.ts';
-import { useHost } from '../../../shared/app/lab-context.tsx';
+import { catalogs, type Catalog } from '../../../shared/api/catalog.ts';
+import type { Source } from '../../../shared/api/source.ts';
+import { useLives, usePicked, useValues } from '../../../shared/api/use-source.ts';
+import { useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
+import type { Live } from '../../../shared/query/live.ts';
 import { hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 
@@ -39,17 +41,18 @@ async function fetchWithReceivers({ get }: Reading) {
 
 /** More tasks are read less often. */
 const everyMs = (value: Findings | null): number => Math.min(10_000, 2_000 + 12 * (value?.tasks.size ?? 0));
-const plainFindings = new SharedSource<Findings>({ read: fetchFindings, everyMs });
-const findingsWithReceivers = new SharedSource<Findings>({ read: fetchWithReceivers, everyMs });
+const plainFindings: Source<Findings> = { name: 'findings', read: fetchFindings, everyMs };
+const findingsWithReceivers: Source<Findings> = { name: 'findings-with-receivers', read: fetchWithReceivers, everyMs };
 
 /** If the login can't see the scripts, only the members can say where a task sends. */
-export function useFindingsSource(): SharedSource<Findings> {
-  // Each member's first task stands for all of its tasks. The answer is in a list, because `usePicked` needs one.
-  const [areHidden] = usePicked(catalogs, (lives) => {
-    const firstTasks = [...lives.values()].flatMap(({ value }) => value?.tasks[0] ?? []);
-    return [firstTasks.some(hasHiddenScript)];
-  });
-  return areHidden === true ? findingsWithReceivers : plainFindings;
+export function useFindingsSource(): Source<Findings> {
+  const areHidden = usePicked(catalogs, useMemberNames(), hidesScripts, { isPassive: true });
+  return [...areHidden.values()].includes(true) ? findingsWithReceivers : plainFindings;
+}
+
+/** A member's first task stands for all of its tasks. */
+function hidesScripts({ value }: Live<Catalog>): boolean {
+  return value?.tasks.slice(0, 1).some(hasHiddenScript) === true;
 }
 
 /** Whether no member of a connection responds. */
@@ -81,9 +84,8 @@ export function useKeptFindingsAt(): number | null {
   const isLost = useIsLost();
   const judging = useJudging();
   const surveyTimes = useSurveyed().flatMap(({ seenAt }) => seenAt ?? []);
-  const readTimes = usePicked(useFindingsSource(), (lives) =>
-    isLost ? judging.flatMap((name) => lives.get(name)?.readAt ?? []) : [],
-  );
+  const lives = useLives(useFindingsSource(), isLost ? judging : [], { isPassive: true });
+  const readTimes = [...lives.values()].flatMap(({ readAt }) => readAt ?? []);
 
   const times = [...surveyTimes, ...readTimes];
   return isLost && times.length > 0 ? Math.min(...times) : null;

@@ -4,6 +4,7 @@ import type { Wiring } from '../../../../member/handlers/routes/routes.ts';
 import { useAsked } from '../../../shared/api/use-live.ts';
 import { useValues } from '../../../shared/api/use-source.ts';
 import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
+import { hurry } from '../../../shared/query/query-client.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import type { HealthRow } from './health-rows.ts';
 import { memberHandlers, outdateHandlers, shownTopics, type ReadHandlers } from './member-handlers.ts';
@@ -50,7 +51,7 @@ export function useSending({ facts, holders, enabledOn, reportedReceivers }: Sen
   useEffect(() => {
     shownTopics.add(topics);
     // The read waits until the other new rows have added their topics too.
-    queueMicrotask(() => memberHandlers.of(bridge).hurry());
+    queueMicrotask(() => hurry(bridge, memberHandlers.name));
     return () => void shownTopics.delete(topics);
   }, [bridge, topics]);
 

@@ -4,8 +4,8 @@ import { getRecordedData, listRecordings } from '../../../../member/api/routes/r
 import type { ResponseTo } from '../../../../member/api/routes/route.ts';
 import { useAnswering, useEachLive, useLive } from '../../../shared/api/use-live.ts';
 import { useMemberNames } from '../../../shared/app/lab-context.tsx';
+import { isUnread } from '../../../shared/query/live.ts';
 import { duration } from '../../../state/selectors/words.ts';
-import { isUnread } from '../../../shared/api/poll.ts';
 
 type Recording = ResponseTo<typeof listRecordings>['recordings'][number];
 

@@ -1,5 +1,4 @@
 /** The data for a trial run: the lab's data from the last few minutes, pasted lines, or a member's recording. */
-import { useEffect, useState } from 'react';
 import type { LabBridge } from '../../../../electron/contract/bridge.ts';
 import type { HostError } from '../../../../electron/contract/requests.ts';
 import { getRecordedData } from '../../../../member/api/routes/recordings.ts';
@@ -10,9 +9,9 @@ import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
 import { isSeries } from '../../../../electron/contract/series/read-series.ts';
 import { seriesToLines } from '../../../../electron/contract/series/series-points.ts';
 import { memberApi } from '../../../shared/api/member-api.ts';
-import { onChange } from '../../../shared/api/read-again.ts';
 import type { Dbrp } from '../../../shared/api/tasks.ts';
 import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
+import { useQuestion } from '../../../shared/query/use-question.ts';
 import type { TryInput } from '../../../shared/try/run-try.ts';
 import { figure } from '../../../state/selectors/words.ts';
 
@@ -120,8 +119,6 @@ export interface TryDataState {
   readonly error: HostError | null;
 }
 
-const nothingYet: TryDataState = { data: null, error: null };
-
 /**
  * Loads the data for a source, unless it is null. A lab's last few minutes are refreshed periodically. A connection's
  * are read once, because its InfluxDB has other work.
@@ -130,66 +127,15 @@ export function useTryData(source: TrySource | null): TryDataState {
   const { bridge } = useLab();
   const isLab = useIsLab();
 
-  // Callers pass a new object in each render. Its JSON stays the same, and also says which source the state is for.
-  const key = JSON.stringify(source);
-  const [state, setState] = useState({ key, read: nothingYet });
-
-  useEffect(() => {
-    const wanted = JSON.parse(key) as TrySource | null;
-    if (wanted === null) return;
-
-    // After a failed refresh, the same source keeps its last data.
-    const show = (answer: Result<TryData, HostError>): void =>
-      setState((before) => {
-        if (answer.ok) return { key, read: { data: answer.value, error: null } };
-
-        const lastData = before.key === key ? before.read.data : null;
-        return { key, read: { data: lastData, error: answer.error } };
-      });
-
-    return keepReading(bridge, wanted, { isLab }, show);
-  }, [bridge, key, isLab]);
-
-  return state.key === key ? state.read : nothingYet;
-}
-
-/** Reads the source now, and again when that is due. Returns a function that stops it. */
-function keepReading(
-  bridge: Bridge,
-  source: TrySource,
-  { isLab }: { readonly isLab: boolean },
-  onAnswer: (answer: Result<TryData, HostError>) => void,
-): () => void {
-  let isStopped = false;
-  let hasFailed = false;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-
-  const read = async (): Promise<void> => {
-    clearTimeout(timer);
-    hasFailed = false;
-
-    if (!document.hidden) {
-      const answer = await readTryData(bridge, source);
-      if (isStopped) return;
-
-      hasFailed = !answer.ok;
-      onAnswer(answer);
-    }
-
-    // A hidden page has skipped its read, so even a connection tries again.
-    const readsAgain = source.kind === 'recent' && (isLab || document.hidden);
-    if (readsAgain) timer = setTimeout(() => void read(), refreshMs);
-  };
-
-  // The data can be large, so a change on a member repeats only a read that has failed.
-  const stopListening = onChange(() => {
-    if (hasFailed) void read();
-  });
-  void read();
-
-  return () => {
-    stopListening();
-    isStopped = true;
-    clearTimeout(timer);
-  };
+  const { value, error } = useQuestion(
+    bridge,
+    source && {
+      key: ['try-data', source],
+      read: () => readTryData(bridge, source),
+      everyMs: source.kind === 'recent' && isLab ? refreshMs : Infinity,
+      // The data can be large.
+      afterChange: 'if-failed',
+    },
+  );
+  return { data: value, error };
 }
