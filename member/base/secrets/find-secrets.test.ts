@@ -134,3 +134,36 @@ test("keeps a task's value for a variable that only names a field", () => {
     'Http5xxResponsesPer5Min',
   ]);
 });
+
+const key = '9f86d081884c7d659a2feaa0c55ad015';
+
+test.for([
+  `var base = 'http://pager'\n${post}.post(base + '/hooks/${key}')`,
+  `var base string\n${post}.post(base + '/hooks/${key}')`,
+  `var host = 'pager'\n${post}.post('http://' + host + '/hooks/${key}')`,
+  `var path = '/services/T024BE7LD/B024BE7LD/${key}'\n${post}.post('http://pager' + path)`,
+  `var a = '/hooks/${key}'\nvar b = 'pager' + a\nvar c = 'https://' + b\n${post}.post(c)`,
+  `var pw = '${key}'\n${post}.post('http://bob:' + pw + '@pager/h')`,
+  `var who = 'bob'\n${post}.post('http://' + who + ':${key}@pager/h')`,
+  `var loop = loop + loop\n${post}.post('http://pager' + '/hooks/${key}?a=' + loop)`,
+])('removes only the key from the joined address in %j', (script) => {
+  expect(scriptWithoutSecrets(script)).toBe(script.replace(key, 'removed'));
+});
+
+test("removes the key from a task's value for a part of an address", () => {
+  const clean = variableCleaner(`${post}.post('http://bob:' + pw + '@' + host + path)`);
+  const values = [clean('pw', 'hush'), clean('host', 'pager:8080'), clean('path', `/hooks/${key}`)];
+  expect(values).toEqual(['removed', 'pager:8080', '/hooks/removed']);
+});
+
+test.for(['args', 'words'])('removes the value of a secret flag from the unused list %s', (name) => {
+  const list = (...values: string[]) => values.map((value) => ({ type: 'string', value }));
+  const cleaned = variableCleaner(`var ${name} list\n${post}`)(name, list('--token', key, '--team', 'db'));
+  expect(cleaned).toEqual(list('--token', 'removed', '--team', 'db'));
+});
+
+test("keeps a topic's name that is also sent in a header, unless the header is a key's", () => {
+  const script = (header: string) => `var env = 'prod'\n${post}.header('${header}', env).topic(env)`;
+  expect(scriptWithoutSecrets(script('X-Session-Name'))).toBe(script('X-Session-Name'));
+  expect(scriptWithoutSecrets(script('X-Api-Key'))).toBe(script('X-Api-Key').replace('prod', 'removed'));
+});

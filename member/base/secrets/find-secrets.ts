@@ -1,6 +1,13 @@
 /** Replaces the secrets in scripts, variables, options and texts. `secret.ts` decides what is one. */
-import { argumentUse, usesIn, type Use } from './script-strings.ts';
-import { isSecretInData, secretsInScript, secretsInText, type SecretSpan } from './secret-spans.ts';
+import { argumentUse, isFlag, usesIn, type Use } from './script-strings.ts';
+import {
+  inOrder,
+  isSecretInData,
+  secretsInScript,
+  secretsInSums,
+  secretsInText,
+  type SecretSpan,
+} from './secret-spans.ts';
 import { whySecret, type Place } from './secret.ts';
 import { isObject } from '../values/shape.ts';
 
@@ -50,12 +57,14 @@ export function objectWithoutSecrets(
 
 /** Returns a function that cleans a task's value for a variable. What the script uses the variable for counts too. */
 export function variableCleaner(script: string): (name: string, value: unknown, replace?: Replace) => unknown {
-  const { variables, dataVariables } = usesIn(script);
+  const inScript = usesIn(script);
+  const { variables, dataVariables } = inScript;
   return (name, value, replace = withPlaceholder) => {
     if (dataVariables.has(name)) return dataWithoutSecrets(name, value, replace);
 
     const uses: Uses = [{ name, place: 'definition' }, ...(variables.get(name) ?? [])];
-    return usedWithoutSecrets(uses, value, replace);
+    const inSums = typeof value === 'string' ? secretsInSums(inScript, { name, text: value }) : [];
+    return usedWithoutSecrets(uses, value, replace, inSums);
   };
 }
 
@@ -68,19 +77,31 @@ function dataWithoutSecrets(name: string, value: unknown, replace: Replace): unk
 /** The first has the value's own name. */
 type Uses = readonly [Use, ...Use[]];
 
-function usedWithoutSecrets(uses: Uses, value: unknown, replace: Replace): unknown {
+/** `known` are the secrets that were found in the value's surroundings. */
+function usedWithoutSecrets(uses: Uses, value: unknown, replace: Replace, known: readonly SecretSpan[] = []): unknown {
   const [{ name }] = uses;
   if (isObject(value)) return objectWithoutSecrets(value, replace, /^headers$/i.test(name) ? 'request' : 'definition');
-  if (Array.isArray(value)) {
-    const usesOf = (index: number): Uses =>
-      /^args$/i.test(name) ? [argumentUse(value[index - 1], value[index])] : uses;
-    return value.map((item, index) => usedWithoutSecrets(usesOf(index), item, replace));
-  }
+  if (Array.isArray(value)) return listWithoutSecrets(uses, value, replace);
   if (typeof value !== 'string') return value;
 
   const reasons = new Set(uses.map((use) => whySecret(use.name, value, use.place)));
   if (reasons.has('name')) return replace({ text: value, name, by: 'name' });
-  return reasons.has('look') ? replace({ text: value, name, by: 'look' }) : textWithoutSecrets(value, replace, name);
+  if (reasons.has('look')) return replace({ text: value, name, by: 'look' });
+  return replaced(value, inOrder([...secretsInText(value), ...known]), replace, name);
+}
+
+/** Any list may hold a program's arguments. In that of a variable, each string comes with its type. */
+function listWithoutSecrets(uses: Uses, items: readonly unknown[], replace: Replace): readonly unknown[] {
+  const isTyped = (item: unknown): item is Record<string, unknown> => isObject(item) && item['type'] === 'string';
+  const values = items.map((item) => (isTyped(item) ? item['value'] : item));
+  const areArguments = /^args$/i.test(uses[0].name);
+
+  return items.map((item, index) => {
+    const asArgument = argumentUse(values[index - 1], values[index]);
+    const more = isFlag(values[index - 1]) ? [asArgument] : [];
+    const value = usedWithoutSecrets(areArguments ? [asArgument] : [...uses, ...more], values[index], replace);
+    return isTyped(item) ? { ...item, value } : value;
+  });
 }
 
 /** A request to InfluxDB or Kapacitor may have its user elsewhere. */

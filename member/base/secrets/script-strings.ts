@@ -22,6 +22,9 @@ export interface ScriptUses {
   readonly variables: ReadonlyMap<string, readonly Use[]>;
   /** The variables that only calls for data use, unless their name says that they are secret. */
   readonly dataVariables: ReadonlySet<string>;
+  /** The arguments of calls and the values of variables. */
+  readonly sums: readonly Sum[];
+  readonly declared: Declarations;
   /** Whether the offset is in a call for data, or in a string that only such calls use. */
   readonly isData: (offset: number) => boolean;
 }
@@ -32,15 +35,16 @@ interface Token {
 }
 
 /** The operands of an expression such as `'Key ' + key`. */
-type Sum = readonly Token[];
+export type Sum = readonly Token[];
 type Declarations = ReadonlyMap<string, Sum>;
 
-const isString = ({ text }: Token): boolean => text.length > 1 && text.startsWith("'");
+export const isString = ({ text }: Token): boolean => text.length > 1 && text.startsWith("'");
 
 export function usesIn(script: string): ScriptUses {
   const tokens = tokensOf(script);
   const declared = new Map<string, Sum>();
   const pending: (readonly [Token, Use])[] = [];
+  const sums: Sum[] = [];
 
   for (const [index, { text }] of tokens.entries()) {
     const [name, sign] = tokens.slice(index + 1, index + 3);
@@ -49,9 +53,12 @@ export function usesIn(script: string): ScriptUses {
     if (text === 'var' && sign?.text === '=') {
       const { operands } = sumAt(tokens, index + 3);
       declared.set(name.text, operands);
+      sums.push(operands);
       for (const use of parameterUses(operands)) pending.push(use);
     } else if ((text === '.' || text === '|') && sign?.text === '(') {
-      for (const use of argumentUses(name.text, argumentsAt(tokens, index + 3), declared)) pending.push(use);
+      const given = argumentsAt(tokens, index + 3);
+      for (const sum of given) sums.push(sum);
+      for (const use of argumentUses(name.text, given, declared)) pending.push(use);
     }
   }
 
@@ -61,7 +68,17 @@ export function usesIn(script: string): ScriptUses {
   for (const { offset, text } of ranges) inData.fill(1, offset, offset + text.length);
 
   const others = pending.filter(([token]) => !data.tokens.has(token));
-  return { ...followed(others, declared), dataVariables: data.variables, isData: (offset) => inData[offset] === 1 };
+  const isData = (offset: number): boolean => inData[offset] === 1;
+  return { ...followed(withPublicTopics(others), declared), sums, declared, dataVariables: data.variables, isData };
+}
+
+/** Everybody sees a topic's name. So a hint in the name of a header is not enough for a variable that is both. */
+function withPublicTopics(uses: readonly (readonly [Token, Use])[]): (readonly [Token, Use])[] {
+  const topics = new Set(uses.filter(([, { name }]) => name === 'topic').map(([{ text }]) => text));
+  return uses.map(([token, use]) => {
+    const isPublic = use.place === 'request' && !isString(token) && topics.has(token.text);
+    return [token, isPublic ? { ...use, place: 'definition' } : use];
+  });
 }
 
 /**
@@ -133,9 +150,10 @@ function argumentUses(property: string, sums: readonly Sum[], declared: Declarat
   });
 }
 
+export const isFlag = (word: unknown): word is string => typeof word === 'string' && /^--?[A-Za-z][\w-]*$/.test(word);
+
 /** A program's argument has the name of the flag before it, unless it is a flag itself. */
 export function argumentUse(previous: unknown, argument: unknown): Use {
-  const isFlag = (word: unknown): word is string => typeof word === 'string' && /^--?[A-Za-z][\w-]*$/.test(word);
   const isLogin =
     (previous === '-u' || previous === '--user') && typeof argument === 'string' && argument.includes(':');
   if (isLogin) return { name: 'a password', place: 'request' };
@@ -161,7 +179,7 @@ function plainText([token, ...more]: Sum, declared: Declarations): string | unde
   return isString(token) ? contentOf(token).text : plainText(declared.get(token.text) ?? [], new Map());
 }
 
-function contentOf({ text, offset }: Token): Pick<UsedString, 'text' | 'from'> {
+export function contentOf({ text, offset }: Token): Pick<UsedString, 'text' | 'from'> {
   const quotes = text.length >= 6 && text.startsWith("'''") ? 3 : 1;
   return { text: text.slice(quotes, -quotes), from: offset + quotes };
 }

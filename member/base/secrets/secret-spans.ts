@@ -1,5 +1,6 @@
 /** Finds where a text has secrets. It knows how texts write names and values, and `secret.ts` decides about each. */
-import { usesIn } from './script-strings.ts';
+import { joinedStrings, type GivenValue, type Piece } from './joined-strings.ts';
+import { usesIn, type ScriptUses } from './script-strings.ts';
 import { namesOnlySecrets, shortestKeyInPath, whySecret, type Place } from './secret.ts';
 
 export interface SecretSpan {
@@ -24,11 +25,41 @@ export function secretsInText(text: string): readonly SecretSpan[] {
 
 /** The same for a TICKscript. */
 export function secretsInScript(script: string): readonly SecretSpan[] {
-  const { strings, isData } = usesIn(script);
+  const uses = usesIn(script);
+  const { strings, isData } = uses;
   const used = strings.flatMap(({ name, text, from, place }) => judged(name, text, from, place, 'name'));
   const paired = pairs(script, scriptPair, 'name').filter(({ from, name }) => !isData(from) || namesOnlySecrets(name));
-  const within = commonSpans(script).filter((span) => !isData(span.from) || isSecretInData(span));
+  const found = [...commonSpans(script), ...secretsInSums(uses)];
+  const within = found.filter((span) => !isData(span.from) || isSecretInData(span));
   return inOrder([...used, ...paired, ...within]);
+}
+
+/** The secrets that show only in a whole sum, as in `base + '/hooks/k3Jd8s'`. With `given`, those in that value. */
+export function secretsInSums(uses: ScriptUses, given?: GivenValue): readonly SecretSpan[] {
+  return joinedStrings(uses, given).flatMap((pieces) =>
+    inOrder(commonSpans(pieces.map(({ text }) => text).join(''))).flatMap((span) => inPieces(span, pieces)),
+  );
+}
+
+/** The parts of a span of the joined text, each at the place where it is written. */
+function inPieces(span: SecretSpan, pieces: readonly Piece[]): readonly SecretSpan[] {
+  let start = 0;
+  return pieces.flatMap(({ text, from }) => {
+    const offset = start;
+    start += text.length;
+    const isWithin = span.from >= offset && span.from + span.text.length <= start;
+    const secret = isWithin || span.by !== 'login' ? span : passwordOf(span);
+
+    const begin = Math.max(0, secret.from - offset);
+    const part = text.slice(begin, Math.max(0, secret.from + secret.text.length - offset));
+    return from === null || part === '' ? [] : [{ ...secret, from: from + begin, text: part }];
+  });
+}
+
+/** A login that is written in several strings keeps its user and its signs. */
+function passwordOf({ from, text }: SecretSpan): SecretSpan {
+  const start = text.indexOf(':') + 1;
+  return { from: from + start, text: text.slice(start, -1), name: 'a password', by: 'name' };
 }
 
 /** In a filter, a query or a message, a weak sign is not enough. */
