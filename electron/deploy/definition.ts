@@ -181,7 +181,7 @@ export function asSent(definition: Definition | null): Definition | null {
 }
 
 /** Replaces every text in a definition, at any depth. */
-export function mapTexts(definition: Definition, replace: (text: string) => string): Definition {
+export function mapTexts<One extends Definition>(definition: One, replace: (text: string) => string): One {
   return JSON.parse(JSON.stringify(definition), (_key, value: unknown) =>
     typeof value === 'string' ? replace(value) : value,
   );

@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
 import { exportProject } from './export-project.ts';
 
 test('exports a test with the file that describes its series, and no test of a whole project', async () => {
@@ -26,4 +27,16 @@ test('exports a test with the file that describes its series, and no test of a w
   expect(await exportProject(all, join(dir, 'out'), { dir, files })).toMatchObject({ ok: true });
   expect(readFileSync(join(dir, 'out/tasks/busy.series'), 'utf8')).toBe('cpu idle: 5');
   expect(readdirSync(join(dir, 'out/tasks')).filter((name) => name.endsWith('.test.yml'))).toEqual(['cpu.test.yml']);
+});
+
+test.for([
+  { source: 'server', inbox: null, written: '$${HOME} $$${X} ${{ .ID }}' },
+  { source: 'lab', inbox: 'http://127.0.0.1:1', written: '${HOME} $${X} ${{ .ID }}' },
+])('writes the dollars in the handler of a $source as $written', async ({ inbox, written }) => {
+  const dir = mkdtempSync(join(tmpdir(), 'kl-export-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const handler = { topic: 't', id: 'h', kind: 'post', match: '', options: { body: '${HOME} $${X} ${{ .ID }}' } };
+  await exportProject({ tasks: [], templates: [], handlers: [handler], unreadable: [] }, dir, null, inbox);
+
+  expect(parse(readFileSync(join(dir, 'handlers/t-h.yaml'), 'utf8'))).toMatchObject({ options: { body: written } });
 });

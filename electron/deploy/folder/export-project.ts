@@ -14,6 +14,7 @@ import { windowMarkOf } from '../../../member/base/alerts/project-silence.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { ExportResult } from '../../contract/project.ts';
 import { loadCompiler } from '../../watch/outlines.ts';
+import { mapTexts } from '../definition.ts';
 import { withoutShortTimes } from '../lab/short-times.ts';
 import { withoutSecrets } from '../secrets.ts';
 import { hiddenRefusal, type Definitions, type HandlerDefinition, type TaskDefinition } from '../server/definitions.ts';
@@ -67,6 +68,20 @@ function addHandler(files: Files, { topic, id, kind, match, options }: HandlerDe
   const content = { topic, id, kind, ...(match !== '' && { match }), ...(options !== null && { options }) };
 
   files.set(freePath(files, `handlers/${stem}`, '.yaml'), yaml(content));
+}
+
+/** What `plan` and `apply` replace in a handler's options. One more `$` in front keeps each as it is. */
+const filledIn = /\$\$\{|\$\{[A-Za-z_]\w*\}/g;
+
+/** On a server, `${NAME}` is the text that the receiver gets. `apply` must not put this computer's value there. */
+function withLiteralDollars(handler: HandlerDefinition, notes: string[]): HandlerDefinition {
+  const { options } = mapTexts(handler, (text) => text.replace(filledIn, (found) => `$${found}`));
+  if (!isDeepStrictEqual(options, handler.options))
+    notes.push(
+      `The handler ${handler.id} of ${handler.topic} has the text \${, which is written as $\${ for apply. ` +
+        'For a lab or a [load] folder, remove the added $.',
+    );
+  return { ...handler, options };
 }
 
 /** Adds a maintenance window. A silence that was made by hand gets no file, because `apply` would add a second one. */
@@ -177,7 +192,7 @@ function addTestData(files: Files, folder: string, name: string, content: Buffer
 
 /**
  * Writes the definitions into a folder, and never overwrites anything. The folder may exist, as a new git checkout does,
- * but must not have a project yet.
+ * but must not have a project yet. `inbox` is the address of the lab's inbox, and null if the source is no lab.
  */
 export async function exportProject(
   source: Definitions & { readonly silences?: readonly SilenceView[] },
@@ -194,7 +209,9 @@ export async function exportProject(
 
   for (const { id, script } of definitions.templates) files.set(`templates/${id}.tick`, script);
   for (const task of definitions.tasks) await addTask(files, task, notes);
-  for (const handler of definitions.handlers) addHandler(files, handler);
+  // A lab doesn't fill in variables, so there `${NAME}` is still the one that its project has written.
+  for (const handler of definitions.handlers)
+    addHandler(files, inbox === null ? withLiteralDollars(handler, notes) : handler);
   notes.push(...inboxNotes(source, inbox));
   for (const silence of source.silences ?? []) addSilence(files, silence, notes);
 
