@@ -213,7 +213,7 @@ describe.for([1, 3])('with %i members', (count) => {
     },
   );
 
-  test("an OK arrives after a script's URL is corrected, and a delivered alert stays delivered", async () => {
+  test("an OK arrives after a script's URL is corrected, and a delivered page is neither repeated nor credited to it", async () => {
     const script = (url: string) => `${from}${levels}.id('{{ index .Tags "h" }}').stateChangesOnly().post('${url}')`;
     const { bench, cluster, refuse, repair } = await open(count, { t: script('http://old') }, { sharing: [0, 1, 2] });
     await bench.feed(3, { a: critical, b: critical });
@@ -224,7 +224,7 @@ describe.for([1, 3])('with %i members', (count) => {
     cluster.define('t', script('http://new'));
     await bench.feed(30, { a: ok, b: critical });
     expect(bench.told()).toEqual(['a=CRITICAL', 'b=CRITICAL', 'a=OK']);
-    expect(cluster.member(0).topics.firing()).toMatchObject([{ id: 'b', delivery: 'delivered' }]);
+    expect(cluster.member(0).topics.firing()).toMatchObject([{ id: 'b', delivery: 'unknown' }]);
   });
 
   test.for([30, 1])('a refusal follows its receiver if a handler is put in front of it %i s later', async (seconds) => {

@@ -22,26 +22,41 @@ export function followRenamedTopics(context: StepContext<DeliveryState>, names: 
   move(context, moves);
 }
 
-/** Call this before a topic's handlers start. A backlog goes to the handler with the same options, if there is one. */
+/**
+ * Call this before a topic's handlers start. A backlog goes to the handler with the same options. If there is none, it
+ * goes to one of its kind that is not among the `former` ones, and never to a handler that the edit has left unchanged.
+ */
 export function followMovedHandlers(
   context: StepContext<DeliveryState>,
   topic: string,
+  former: readonly HandlerSpec[],
   specs: readonly HandlerSpec[],
 ): void {
   const queues = stoppedQueues(context).filter(({ spec }) => spec.topic === topic);
   const isUnmoved = (queue: HandlerQueue, spec: HandlerSpec): boolean =>
-    queue.spec.id === spec.id && isAlike(queue, spec);
+    queue.spec.id === spec.id && isAlike(queue.spec, spec);
   const moved = queues.filter((queue) => !specs.some((spec) => isUnmoved(queue, spec)));
   const moves = new Map<HandlerQueue, HandlerSpec>();
 
   for (const spec of specs) {
-    const own = moved.find((queue) => !moves.has(queue) && isAlike(queue, spec));
+    const own = moved.find((queue) => !moves.has(queue) && isAlike(queue.spec, spec));
     if (own !== undefined && !queues.some((queue) => isUnmoved(queue, spec))) moves.set(own, spec);
   }
 
-  const taken = new Set(Array.from(moves.values(), ({ id }) => id));
-  for (const queue of moved)
-    if (!moves.has(queue) && taken.has(queue.spec.id)) moves.set(queue, outOfTheWay(context, queue));
+  const isServed = (spec: HandlerSpec): boolean => queues.some((queue) => isAlike(queue.spec, spec));
+  const free = new Set(specs.filter((spec) => !isServed(spec) && !former.some((one) => isAlike(one, spec))));
+  const isInPlace = ({ spec }: HandlerQueue): number => Number([...free].some(({ id }) => id === spec.id));
+
+  for (const queue of moved.filter((one) => !moves.has(one)).sort((a, b) => isInPlace(b) - isInPlace(a))) {
+    const { id, kind } = queue.spec;
+    const ofKind = [...free].filter((spec) => spec.kind === kind);
+    const heir = ofKind.find((spec) => spec.id === id) ?? (queue.isDeleted ? undefined : ofKind[0]);
+
+    if (heir !== undefined) {
+      free.delete(heir);
+      moves.set(queue, { ...queue.spec, id: heir.id });
+    } else if (specs.some((spec) => spec.id === id)) moves.set(queue, outOfTheWay(context, queue));
+  }
   move(context, moves);
 }
 
@@ -49,7 +64,7 @@ function stoppedQueues({ state }: StepContext<DeliveryState>): readonly HandlerQ
   return [...state.drainingQueues.values()].filter(({ isInline }) => isInline);
 }
 
-function isAlike({ spec }: HandlerQueue, { kind, options }: HandlerSpec): boolean {
+function isAlike(spec: HandlerSpec, { kind, options }: HandlerSpec): boolean {
   return spec.kind === kind && JSON.stringify(spec.options) === JSON.stringify(options);
 }
 

@@ -1,88 +1,87 @@
 /**
- * Gives a script topic the records of what its handlers have done under another name: before the script's handlers were
- * edited, or before they were shared. A refused level is then still reported, and is sent again (rules D13 and D18).
+ * Gives a script's handlers the records of what was done before the script was edited, or before its handlers were
+ * shared. A level that a receiver lacks is then still reported, and is sent again (rules D13 and D18).
+ * `history/receiver-results.ts` says which handler gets which record.
  */
-import { grouped } from '../../base/values/grouped.ts';
-import { withoutHandlersHash } from '../../base/rules/script-topic.ts';
+import { shownTopic, withoutHandlersHash } from '../../base/rules/script-topic.ts';
+import { inScriptTopic, specsOf } from '../history/late-results.ts';
+import { changesOf } from '../history/open-changes.ts';
+import { forHandlers } from '../history/receiver-results.ts';
 import type { HandlerSpec } from '../model/event.ts';
+import { feedOf } from '../model/script-topic.ts';
 import type { SilencesState } from '../silences/state.ts';
-import { isAbandoned } from '../step/owners.ts';
 import type { StepContext } from '../step/state.ts';
-import type { Successor } from '../topics/state.ts';
+import { succeed, takeGoneTopics } from '../topics/former-handlers.ts';
 
-/** `own` is the node's inline topic. Call this once its handlers have started. */
-export function inheritResults(context: StepContext<SilencesState>, own: string, topic: string): void {
-  const { state } = context;
-  const handlers = state.handlers.get(topic)?.map(({ spec }) => spec) ?? [];
-  const sameIds = (some: readonly HandlerSpec[]) => new Map(some.map(({ id }) => [id, id]));
+type Context = StepContext<SilencesState>;
 
-  // After a restart, the options of the former handlers are unknown. Only the sole one of its kind can't have moved.
-  const sole = [...grouped(handlers, ({ kind }) => kind).values()].filter(({ length }) => length === 1).flat();
-  const alike = [...state.topics.keys()].filter((id) => withoutHandlersHash(id) === withoutHandlersHash(topic));
-  const formers = new Map(alike.map((id) => [id, sameIds(sole)]));
+/** `own` is the node's inline topic. Call this once its handlers have started. `isNew` is about its script topic. */
+export function inheritResults(context: Context, own: string, isNew: boolean): void {
+  const { state, out } = context;
+  const shared = state.scriptTopics.get(own);
+  const formers = formerNames(state, own, shared);
+  const unsure = isNew && shared !== undefined && !state.closedHandlers.has(own) ? otherNames(state, shared) : [];
+  const present = specsOf(state, own);
 
-  const closed = state.formerScriptTopics.get(own);
-  if (closed === undefined) formers.set(own, sameIds(handlers));
-  else formers.set(closed.topic, newIds(closed.handlers, handlers));
+  succeed(state, own, formers);
 
-  formers.delete(topic);
-  state.successors.delete(topic);
-  for (const [former, ids] of formers) {
-    state.successors.set(former, { topic, ids: lateIds(ids) });
-    for (const event of state.topics.get(own)?.events.keys() ?? []) move(context, former, event, { topic, ids });
+  for (const [event, { level }] of state.topics.get(own)?.events.outlines() ?? []) {
+    for (const topic of unsure)
+      if (!formers.has(topic) && state.history.open.get({ topic, event })?.change.level === level)
+        copyResults(context, { topic, event }, [], shared);
+
+    for (const [topic, writers] of formers) {
+      copyResults(context, { topic, event }, writers, shared);
+      const kept = topic === own ? present : [];
+      state.history.open.rewrite(out, { topic, event }, (change) => forHandlers(change, writers, kept));
+    }
   }
 }
 
-/** An event that was under way at the edit ends under the former name. Call this now and then. */
-export function inheritLateResults(context: StepContext<SilencesState>): void {
-  const { state } = context;
-  for (const [former, { topic }] of state.successors)
-    if (!state.handlers.has(topic) || !state.topics.has(former)) state.successors.delete(former);
-  if (state.successors.size === 0) return;
+/** The topics that may have the node's results, each with its handlers as far as they are known. */
+function formerNames(state: SilencesState, own: string, shared: string | undefined) {
+  const names = new Map<string, readonly HandlerSpec[]>();
+  const closed = state.closedHandlers.get(own);
+  const sharedNow = shared === undefined ? [] : specsOf(state, shared);
 
-  for (const { change } of Array.from(state.history.open.all())) {
-    const { topic: former, event } = change;
-    const successor = state.successors.get(former);
-    if (successor === undefined) continue;
+  for (const id of shared === undefined ? [] : state.topics.keys())
+    if (withoutHandlersHash(id) === withoutHandlersHash(shared ?? '')) names.set(id, []);
+  for (const [id, former] of state.formerTopics) if (former.own === own) names.set(id, former.handlers);
 
-    // The results of members that still run the former script are their own.
-    if (state.topics.get(former)?.isInline === true || isAbandoned(state, former))
-      move(context, former, event, successor);
-  }
-}
+  // Only results without a receiver need these. After a restart, their script most likely is the present one.
+  names.set(own, closed ?? [...specsOf(state, own), ...sharedNow]);
+  const formerShared = closed?.find(({ scriptTopic }) => scriptTopic !== undefined);
+  if (closed !== undefined && formerShared !== undefined) names.set(feedOf(formerShared), closed);
 
-function move(
-  { state, out }: StepContext<SilencesState>,
-  former: string,
-  event: string,
-  { topic, ids }: Successor,
-): void {
-  const member = state.view.isInitialized ? '' : undefined;
-  state.history.open.move(out, { topic: former, event }, { topic, member }, ids);
+  if (shared !== undefined) names.delete(shared);
+  return names;
 }
 
 /**
- * A handler's ID is its position, so it follows its options instead. One whose options have gone was corrected, if exactly
- * one new handler of its kind has taken its place.
+ * After a restart, a name doesn't tell which of the task's nodes has had it, if handlers were added or removed. The
+ * results are only copied, because they may be those of a node that has yet to start.
  */
-function newIds(before: readonly HandlerSpec[], after: readonly HandlerSpec[]): Map<string, string> {
-  const receiverOf = ({ kind, options }: HandlerSpec): string => JSON.stringify([kind, options]);
-  const only = (some: readonly HandlerSpec[], others: readonly HandlerSpec[], kind: string) =>
-    some.filter((one) => one.kind === kind && others.every((other) => receiverOf(other) !== receiverOf(one)));
-
-  const ids = new Map<string, string>();
-  for (const old of before) {
-    const added = only(after, before, old.kind);
-    const isCorrected = added.length === 1 && only(before, after, old.kind).length === 1;
-    const next = after.find((one) => receiverOf(one) === receiverOf(old)) ?? (isCorrected ? added[0] : undefined);
-    if (next !== undefined) ids.set(old.id, next.id);
-  }
-  return ids;
+function otherNames({ topics, handlers }: SilencesState, shared: string): readonly string[] {
+  const ofTask = `${shownTopic(shared)}:`;
+  return [...topics.keys()].filter((id) => id.startsWith(ofTask) && !handlers.has(id));
 }
 
-/** A waiting event moves with its handler, so its result may have either ID. Handlers that have swapped places can't be told apart. */
-function lateIds(ids: ReadonlyMap<string, string>): Map<string, string> {
-  const taken = new Set(ids.values());
-  const clear = [...ids].filter(([old, next]) => old === next || (!ids.has(next) && !taken.has(old)));
-  return new Map(clear.flatMap(([old, next]) => [[old, next] as const, [next, next] as const]));
+function copyResults(
+  { state, out }: Context,
+  from: { readonly topic: string; readonly event: string },
+  writers: readonly HandlerSpec[],
+  shared: string | undefined,
+): void {
+  const open = state.history.open.get(from);
+  if (open === undefined || shared === undefined) return;
+
+  const handlers = specsOf(state, shared);
+  const changes = changesOf(open).map((change) => inScriptTopic(state, shared, forHandlers(change, writers, handlers)));
+  if (changes.some(({ results }) => results.length > 0)) state.history.open.adopt(out, changes);
+}
+
+/** Forgets the former names whose topics have been deleted, with their results. Call this now and then. */
+export function pruneFormerTopics({ state, out }: Context): void {
+  const gone = takeGoneTopics(state);
+  if (gone.size > 0) state.history.open.removeAll(out, ({ topic }) => gone.has(topic));
 }

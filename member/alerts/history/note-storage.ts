@@ -11,6 +11,7 @@ import type { PeersState } from '../peers/state.ts';
 import { ageMs } from '../step/age.ts';
 import type { RestoredTables } from '../step/alerts-io.ts';
 import type { StepContext } from '../step/state.ts';
+import { withSuccessors } from './late-results.ts';
 import { historyLastsMs, readBlock } from './log.ts';
 import { copyKey, isFromBeforeJoining } from './newcomer-copy.ts';
 import { isCopy } from './note-reader.ts';
@@ -58,7 +59,10 @@ export function keepNote(context: StepContext<HistoryState>, given: Note, shown:
   const { state, out } = context;
   const note = given.kind === 'change' ? filed(state, given) : given;
   state.history.log.append(out, note);
-  if (concernsSelf(state, note)) closeAll(context, state.history.open.take(out, note, isOutdated(note, shown)));
+  if (!concernsSelf(state, note)) return;
+
+  for (const change of withSuccessors(state, note))
+    closeAll(context, state.history.open.take(out, change, isOutdated(change, shown)));
 }
 
 /** An alert that another member keeps for itself has the same name as this member's, but its own outcomes. */

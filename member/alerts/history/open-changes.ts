@@ -33,8 +33,6 @@ export interface Open {
   isSaved: boolean;
   /** False until it is first saved. */
   hasRow: boolean;
-  /** True if its results come from a topic's former name, where the handlers may have had other settings. Not stored. */
-  isMoved?: boolean;
 }
 
 export type StoredOpen = Pick<Open, 'change' | 'passed' | 'held'> & {
@@ -135,9 +133,8 @@ export class OpenChanges {
     }
 
     const ended = known === undefined ? [] : [this.#remove(out, known)];
-    const isAcceptedOk = change.level === 'OK' && change.previous !== 'OK' && change.results[0]?.outcome === 'accepted';
     // Most changes are such recoveries, and nothing more happens to them.
-    if (isAcceptedOk && (known === undefined || !hasFailure(known))) return ended;
+    if (isAcceptedOk(change) && (known === undefined || !hasFailure(known))) return ended;
 
     const before = known === undefined ? none : stillStanding(changesOf(known), change);
     const isUpdate = known?.change.level === change.level && change.previous === change.level;
@@ -152,33 +149,27 @@ export class OpenChanges {
     return ended;
   }
 
-  /** Moves the results of these handlers to the same alert in another topic, under their new IDs. Without `member`, the changes keep theirs. */
-  move(
-    out: Outgoing,
-    from: Alert,
-    { topic, member }: { readonly topic: string; readonly member: string | undefined },
-    newIds: ReadonlyMap<string, string>,
-  ): void {
-    const open = this.get(from);
+  /** Takes in changes of one alert that are in no note, so that only its row keeps them through a crash. */
+  adopt(out: Outgoing, changes: readonly Change[]): void {
+    for (const change of changes) this.take(out, change);
+    const open = changes[0] && this.get(changes[0]);
+    if (open !== undefined) save(out, open);
+  }
+
+  /** Replaces the results of an alert's changes. An entry that loses them all is removed. */
+  rewrite(out: Outgoing, alert: Alert, rewritten: (change: Change) => Change): void {
+    const open = this.get(alert);
     if (open === undefined) return;
 
-    const changes = changesOf(open);
-    const moved = changes.flatMap((change) => partOf(change, (handler) => newIds.has(handler)));
-    if (moved.length === 0) return;
+    const resultsText = (): string => JSON.stringify(changesOf(open).map(({ results }) => results));
+    const former = resultsText();
+    open.change = rewritten(open.change);
+    open.before = stillStanding(open.before.map(rewritten), open.change);
+    if (resultsText() === former) return;
 
-    this.#remove(out, open);
-    for (const change of changes.flatMap((one) => partOf(one, (handler) => !newIds.has(handler))))
-      this.take(out, change);
-    for (const change of moved) {
-      const results = change.results.map((result) => ({ ...result, handler: newIds.get(result.handler) ?? '' }));
-      this.take(out, { ...change, results, topic, member: member ?? change.member });
-    }
-
-    // The history's notes have the former name, so only the row keeps these results through a crash.
-    const arrived = this.get({ topic, event: from.event });
-    if (arrived === undefined) return;
-    arrived.isMoved = true;
-    save(out, arrived);
+    this.#review(open);
+    if (changesOf(open).some(({ results }) => results.length > 0)) save(out, open);
+    else this.#remove(out, open);
   }
 
   /**
@@ -263,11 +254,8 @@ export function hasFailure({ before, change }: Open): boolean {
   return isFailed(change) || before.some(isFailed);
 }
 
-/** The change as only the chosen handlers have had it. Empty if none of them has a result. */
-function partOf(change: Change, isChosen: (handler: string) => boolean): readonly Change[] {
-  const results = change.results.filter(({ handler }) => isChosen(handler));
-  const others = new Set(change.results.map(({ handler }) => handler).filter((handler) => !isChosen(handler)));
-  return results.length === 0 ? [] : [{ ...change, results, handlerCount: change.handlerCount - others.size }];
+function isAcceptedOk({ level, previous, results }: Change): boolean {
+  return level === 'OK' && previous !== 'OK' && results[0]?.outcome === 'accepted' && !results.some(hasFailed);
 }
 
 function hasObstacle({ results }: Change): boolean {

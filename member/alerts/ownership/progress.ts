@@ -40,7 +40,7 @@ export const noPriority = 2 ** 32 - 1;
 export function mergeProgress(state: OwnershipState, pending: Pending, handlers: readonly HandlerProgress[]): void {
   let hasEnded = false;
   for (const delivery of pending.deliveries) {
-    const known = handlers.find(({ handler }) => handler === delivery.alertQueue.queue.spec.id);
+    const known = handlers.find(({ handler }) => handler === delivery.sender.id);
     if (known !== undefined && takeProgress(state, delivery, known)) hasEnded = true;
   }
 

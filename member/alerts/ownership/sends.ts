@@ -10,8 +10,8 @@ import type { Sends } from '../model/sends.ts';
  * A member ID has no spaces, so the handler's ID is whatever follows the first one. A correction has the place of the
  * event that it repeats, so it needs its own key: to know of that event's send is not to know of this one.
  */
-function sendKey(member: MemberId, { alertQueue, publication }: Delivery): string {
-  return `${member}${publication.kind === 'correction' ? '+' : ''} ${alertQueue.queue.spec.id}`;
+function sendKey(member: MemberId, { sender, publication }: Delivery): string {
+  return `${member}${publication.kind === 'correction' ? '+' : ''} ${sender.id}`;
 }
 
 /** The send of this delivery's event by one member. */
@@ -25,13 +25,13 @@ export function hasSent(member: MemberId, delivery: Delivery): boolean {
 }
 
 /** The sends to this delivery's handler. */
-export function sendsTo({ alertQueue }: Delivery, sends: Sends): Sends {
-  return filterSends(sends, (key) => handlerId(key) === alertQueue.queue.spec.id);
+export function sendsTo({ sender }: Delivery, sends: Sends): Sends {
+  return filterSends(sends, (key) => handlerId(key) === sender.id);
 }
 
 /** The sends to handlers that have none of these deliveries. */
 export function sendsToOthers(deliveries: readonly Delivery[], sends: Sends): Sends {
-  return filterSends(sends, (key) => deliveries.every(({ alertQueue }) => alertQueue.queue.spec.id !== handlerId(key)));
+  return filterSends(sends, (key) => deliveries.every(({ sender }) => sender.id !== handlerId(key)));
 }
 
 const handlerId = (key: string): string => key.slice(key.indexOf(' ') + 1);

@@ -3,6 +3,8 @@
  * its present settings, and what its receiver has accepted. It is kept in memory only while the handler is behind.
  */
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
+import { isOfOtherReceiver } from '../../alerts/history/receiver-results.ts';
+import type { HandlerResult } from '../../alerts/model/notes.ts';
 import { feedOf } from '../../alerts/model/script-topic.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import type { Millis } from '../../base/time/deadline.ts';
@@ -24,6 +26,8 @@ export class HandlerWatch {
   readonly #untried = new Map<string, number | null>();
   /** For each alert that this member has sent again: after which refusal, and when it first did. */
   readonly #sent = new Map<string, { readonly refusal: string; readonly sinceMs: Millis }>();
+  /** The refusals of other receivers that `takeInherited` has seen. */
+  readonly #inherited = new WeakSet<HandlerResult>();
   /** The acceptances at the last look. Null before the first. */
   #accepted: { readonly count: number; readonly resentMs: number } | null = null;
 
@@ -39,6 +43,14 @@ export class HandlerWatch {
     for (const event of queue.alertQueues.keys()) this.#untried.set(event, null);
     this.forgetTries(this.levels);
     return true;
+  }
+
+  /** Returns true if there are new levels that another receiver has refused before an edit. They count as untried. */
+  takeInherited({ spec }: HandlerQueue): boolean {
+    const added = this.levels.filter(({ result }) => isOfOtherReceiver(result, spec) && !this.#inherited.has(result));
+    for (const { result } of added) this.#inherited.add(result);
+    this.forgetTries(added);
+    return added.length > 0;
   }
 
   forgetTries(levels: readonly RefusedLevel[]): void {

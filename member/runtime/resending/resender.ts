@@ -165,8 +165,7 @@ export class Resender {
     const name = { topic: first.change.topic, handler: first.result.handler };
     const { state } = this.#options.alerts;
     const queue = queueOf(state, name);
-    const isCorrected = levels.some(({ change }) => state.history.open.get(change)?.isMoved === true);
-    const watch = new HandlerWatch(queue === undefined || isCorrected ? null : describe(queue.spec, settingsOf));
+    const watch = new HandlerWatch(queue === undefined ? null : describe(queue.spec, settingsOf));
     watch.levels = levels;
 
     // A start counts as a change, because keys are corrected in the configuration file too.
@@ -187,7 +186,8 @@ export class Resender {
 
       const pace = remembered(this.#paces, addressOf(queue) + settingsOf(queue.spec), () => new ReceiverPace());
       pace.noteAccepted(watch.takeAcceptances(state, queue));
-      if (watch.takeSettings(describe(queue.spec, settingsOf), queue)) pace.waitUntil(state.nowMs + afterChangeMs);
+      const isEdited = watch.takeSettings(describe(queue.spec, settingsOf), queue);
+      if (watch.takeInherited(queue) || isEdited) pace.waitUntil(state.nowMs + afterChangeMs);
       if (watch.levels.length > 0) remembered(receivers, pace, () => []).push({ queue, watch });
     }
 
