@@ -7,7 +7,10 @@ import { err, type Result } from '../base/errors/result.ts';
 import { allow, sizeProblem } from '../base/cores/work.ts';
 import type { PipelineRun } from '../pipeline/run.ts';
 
-/** The work budget for one step, plus an extra budget per incoming point. One unit of work takes about a nanosecond. */
+/**
+ * The work budget with which a step begins, plus an extra budget per incoming point. One unit of work takes about a
+ * nanosecond. The run raises it for wide rows, held points and answers to queries (`given-work.ts`).
+ */
 const stepWork = 200_000_000;
 const pointWork = 20_000;
 

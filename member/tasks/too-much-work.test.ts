@@ -50,6 +50,14 @@ const endless: Readonly<Record<string, readonly [script: string, error: RegExp]>
     `${source}.groupBy('host')|alert().crit(lambda: TRUE).history(1000000).flapping(0.1, 0.2)`,
     /^alert2: stopped/,
   ],
+  'unions of a window with itself': [
+    `var n0 = ${source}|window().period(1s).every(1s)\n${times(24, (i) => `var n${i + 1} = n${i}|union(n${i})`)}`,
+    /^union\d+: stopped, because it took too much work at once/,
+  ],
+  'windows of the points of windows': [
+    `${source}${'|window().periodCount(1000000).everyCount(1)|trickle()'.repeat(4)}`,
+    /^(window|trickle)\d+: stopped/,
+  ],
   'combinations of few points with many fields': [
     `${source}|combine(${Array(6).fill('lambda: TRUE').join(', ')}).as('a', 'b', 'c', 'd', 'e', 'f').max(90000000000000)|flatten().on('host')|log()`,
     /^combine2: stopped/,

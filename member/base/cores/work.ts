@@ -8,7 +8,7 @@
 export class TooMuchWork extends Error {}
 
 interface Allowance {
-  readonly work: number;
+  work: number;
   /** The work done up to the most recent check of the budget (see `lookEvery`). */
   spent: number;
   /** Whether something else is to blame for a full memory. */
@@ -67,9 +67,24 @@ export function allow<T>(work: number, run: () => T, isBlameless?: () => boolean
   return within(work, run, false, isBlameless);
 }
 
+/** Raises the budget of the innermost `allow`, when it turns out that there is more data to work on. */
+export function allowMore(work: number): void {
+  if (current !== undefined) current.work += work;
+}
+
+/** An object that stands for the innermost `allow`. Undefined outside of any. */
+export function currentAllowance(): object | undefined {
+  return current;
+}
+
 /** Like `allow`, but the work also counts towards the caller's budget. */
 export function allowPart<T>(work: number, run: () => T): T {
   return within(work, run, true);
+}
+
+/** Runs work that no script can multiply, such as reading an answer or moving held points. A full memory still stops it. */
+export function uncounted<T>(run: () => T): T {
+  return within(Number.POSITIVE_INFINITY, run, false);
 }
 
 function within<T>(work: number, run: () => T, isPart: boolean, isBlameless = current?.isBlameless): T {

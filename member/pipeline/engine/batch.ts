@@ -30,6 +30,9 @@ export abstract class Batch {
     this.count = count;
   }
 
+  /** No point has more fields than this. */
+  abstract get width(): number;
+
   abstract parts(): readonly RowSelection[];
 
   /** Appends each point's value for the named field to `into`, in order. */
@@ -47,6 +50,10 @@ export class PartBatch extends Batch {
       filled.reduce((sum, part) => sum + part.count, 0),
     );
     this.#parts = filled;
+  }
+
+  override get width(): number {
+    return this.#parts.reduce((most, { rows }) => Math.max(most, rows.fields.length), 0);
   }
 
   override parts(): readonly RowSelection[] {

@@ -3,6 +3,7 @@
  * few inactive groups could pin many blocks. To prevent that, all kept points are periodically copied into new blocks.
  */
 import { present } from '../../base/errors/assert.ts';
+import { uncounted } from '../../base/cores/work.ts';
 import type { Rows } from './rows.ts';
 import { RowsCollector } from './rows-collector.ts';
 
@@ -37,7 +38,9 @@ export class RehousingTurn {
 export function rehouse(points: Iterable<KeptPoint>): void {
   const kept = [...points];
   const copies = new RowsCollector();
-  for (const { rows, row } of kept) copies.add(rows, row, rows.groups[row] ?? 0);
+  uncounted(() => {
+    for (const { rows, row } of kept) copies.add(rows, row, rows.groups[row] ?? 0);
+  });
   let index = 0;
   for (const { rows, count } of copies.take()) {
     for (let row = 0; row < count; row++) Object.assign(present(kept[index++], 'kept point'), { rows, row });

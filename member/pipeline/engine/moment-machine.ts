@@ -1,6 +1,7 @@
 /** The base class for nodes that merge points with the same group and timestamp, such as `combine`. */
 import { forEachPoint } from './batch.ts';
 import type { Batch } from './batch.ts';
+import { HeldPoints } from './given-work.ts';
 import { GroupStates } from './group-states.ts';
 import type { Group } from './groups.ts';
 import { rehouse, RehousingTurn } from './kept-points.ts';
@@ -28,13 +29,16 @@ export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint 
   private readonly moments = new GroupStates<Moment>();
   private readonly grid = new TimeGrid(this.node.toleranceNs);
   private readonly turn = new RehousingTurn();
+  /** Counts only the points of a stream, because no part of a batch is held. */
+  private readonly held = new HeldPoints();
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     for (let i = 0; i < count && !this.context.isStopped; i++) {
       const row = selected[i] ?? 0;
       this.addPoint(this.momentOf(rows.name, this.context.groups.at(rows.groups[row] ?? 0)), rows, row);
+      this.held.add(1);
     }
-    if (this.turn.isDue(rows.length, this.moments.size)) rehouse(this.kept());
+    if (this.turn.isDue(rows.length, this.held.count)) rehouse(this.kept());
     this.emitParts(this.output.take());
   }
 
@@ -44,7 +48,10 @@ export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint 
   }
 
   override onDeleteGroup(group: Group): void {
-    if (this.moments.delete(group) !== undefined) this.emitDeleteGroup(group);
+    const moment = this.moments.delete(group);
+    if (moment === undefined) return;
+    this.held.drop(moment.points.length);
+    this.emitDeleteGroup(group);
   }
 
   override heldGroups(): Iterable<number> {
@@ -98,6 +105,7 @@ export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint 
     grid.round(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0);
     if (grid.seconds !== moment.seconds || grid.nanos !== moment.nanos) {
       const { seconds, nanos } = grid;
+      this.held.release(moment.points.length, (moment.points[0]?.rows ?? rows).fields.length);
       if (moment.points.length > 0) this.merge(moment);
       moment.seconds = seconds;
       moment.nanos = nanos;

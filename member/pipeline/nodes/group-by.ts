@@ -8,6 +8,7 @@ import { checkDimensions, dimensionsFor, Grouper, groupingOf } from '../engine/g
 import type { Group } from '../engine/groups.ts';
 import { inHalves } from '../engine/lambda-input.ts';
 import { Machine } from '../engine/machine.ts';
+import { allowBatch, HeldPoints } from '../engine/given-work.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
 import { tagsAt, withGroups } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
@@ -61,6 +62,7 @@ export class GroupByNode extends PipelineNode {
 interface Buffered {
   readonly header: BatchHeader;
   readonly points: RowsCollector;
+  count: number;
 }
 
 class GroupByMachine extends Machine<GroupByNode> {
@@ -72,6 +74,9 @@ class GroupByMachine extends Machine<GroupByNode> {
    */
   private readonly byName = new Grouper(this.context.groups, { ...this.grouping, byName: true });
   private buffered = new Map<number, Buffered>();
+  private readonly held = new HeldPoints();
+  /** No point has had more fields than this. */
+  private width = 0;
   private lastSeconds = zeroTimeSeconds;
   private lastNanos = 0;
 
@@ -96,6 +101,8 @@ class GroupByMachine extends Machine<GroupByNode> {
   override onBatch(batch: Batch): void {
     const { header } = batch;
     this.emitBefore(header.seconds, header.nanos);
+    this.held.add(batch.count);
+    this.width = Math.max(this.width, batch.width);
     const byName = this.grouping.byName || header.group.dimensions.byName;
     for (const { rows, selected, count } of batch.parts()) {
       for (let i = 0; i < count; i++) {
@@ -104,10 +111,11 @@ class GroupByMachine extends Machine<GroupByNode> {
         const group = this.context.groups.of(header.name, tags, dimensionsFor({ ...this.grouping, byName }, tags.keys));
         let held = this.buffered.get(group.number);
         if (held === undefined) {
-          held = { header: { ...header, group, tags: group.tags }, points: new RowsCollector() };
+          held = { header: { ...header, group, tags: group.tags }, points: new RowsCollector(), count: 0 };
           this.buffered.set(group.number, held);
         }
         held.points.add(rows, row, group.number);
+        held.count++;
       }
     }
   }
@@ -118,6 +126,7 @@ class GroupByMachine extends Machine<GroupByNode> {
   }
 
   override onDeleteGroup(group: Group): void {
+    this.held.drop(this.buffered.get(group.number)?.count ?? 0);
     this.buffered.delete(group.number);
     this.emitDeleteGroup(group);
   }
@@ -136,7 +145,10 @@ class GroupByMachine extends Machine<GroupByNode> {
     this.lastNanos = nanos;
     const held = [...this.buffered.values()];
     this.buffered = new Map();
-    for (const { header, points } of held) this.emitBatch(new PartBatch(header, points.sortedByTime()));
+    for (const { header, points, count } of held) {
+      this.held.release(count, this.width, allowBatch);
+      this.emitBatch(new PartBatch(header, points.sortedByTime()));
+    }
   }
 }
 

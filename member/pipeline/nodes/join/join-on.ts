@@ -1,7 +1,9 @@
 import type { KeptPoint } from '../../engine/kept-points.ts';
+import { Queue } from '../../engine/queue.ts';
 import type { TagTables } from '../../engine/retained-bytes.ts';
 import { isEarlier } from '../../engine/times.ts';
 import type { Time } from '../../engine/times.ts';
+import { GroupQueue } from './group-queue.ts';
 import { areEqual, joinableBytes } from './join-group.ts';
 import type { Joinable } from './join-group.ts';
 
@@ -18,12 +20,12 @@ export type Deliver = (group: number, source: number, value: Joinable) => void;
 
 interface Waiting {
   /** Values that are grouped by more tags than `on()` lists, such as by `dc` and `host` with `on('dc')`. */
-  specific: Arrival[];
+  readonly specific: GroupQueue<Arrival>;
   /**
    * Values that are grouped only by the tags that `on()` lists. Each is joined with every value in `specific` that has
    * the same timestamp.
    */
-  general: Arrival[];
+  readonly general: Queue<Arrival>;
   readonly marks: Map<number, Time>;
 }
 
@@ -35,6 +37,8 @@ export class JoinOn {
   private readonly deliver: Deliver;
   private readonly waiting = new Map<number, Waiting>();
   private readonly reported = new Set<number>();
+  /** Those that have got a mark since the last `forgetMarks`. */
+  private readonly marked = new Set<Waiting>();
 
   constructor(parents: number, deliver: Deliver) {
     this.parents = parents;
@@ -50,26 +54,30 @@ export class JoinOn {
     const haveAllReported = this.reported.size === this.parents;
     let waiting = this.waiting.get(common);
     if (waiting === undefined) {
-      waiting = { specific: [], general: [], marks: new Map() };
+      waiting = { specific: new GroupQueue(), general: new Queue(), marks: new Map() };
       this.waiting.set(common, waiting);
     }
     const { time } = arrival.value;
+    if (waiting.marks.size === 0) this.marked.add(waiting);
     waiting.marks.set(arrival.source, time);
     const low = haveAllReported ? this.lowMark(waiting) : undefined;
     if (haveAllReported) this.releaseBefore(waiting, low);
-    if (isSpecific) this.arriveSpecific(waiting, arrival, low, haveAllReported);
+    if (isSpecific) this.arriveSpecific(waiting, arrival, low);
     else this.arriveGeneral(waiting, arrival);
   }
 
   /** Drops what waits in a deleted group. `common` is the same number if the group has only the `on()` tags. */
   delete(group: number, common: number): void {
     const waiting = this.waiting.get(common);
-    if (group === common) this.waiting.delete(common);
-    else if (waiting !== undefined) waiting.specific = waiting.specific.filter((arrival) => arrival.group !== group);
+    if (waiting === undefined) return;
+    if (group !== common) return waiting.specific.delete(group);
+    this.waiting.delete(common);
+    this.marked.delete(waiting);
   }
 
   forgetMarks(): void {
-    for (const { marks } of this.waiting.values()) marks.clear();
+    for (const { marks } of this.marked) marks.clear();
+    this.marked.clear();
   }
 
   *heldGroups(): Iterable<number> {
@@ -111,43 +119,37 @@ export class JoinOn {
    * value in `general` can match them any more.
    */
   private releaseBefore(waiting: Waiting, low: Time | undefined): void {
-    let count = 0;
-    for (const arrival of waiting.specific) {
+    const { specific } = waiting;
+    for (let arrival = specific.first; arrival !== undefined; arrival = specific.first) {
       if (low === undefined || !isEarlier(arrival.value.time, low)) break;
       this.deliver(arrival.group, arrival.source, arrival.value);
-      count++;
+      specific.shift();
     }
-    if (count > 0) waiting.specific.splice(0, count);
   }
 
-  private arriveSpecific(waiting: Waiting, arrival: Arrival, low: Time | undefined, haveAllReported: boolean): void {
+  private arriveSpecific(waiting: Waiting, arrival: Arrival, low: Time | undefined): void {
     const { time } = arrival.value;
     let isMatched = false;
-    let passed = 0;
-    for (const general of waiting.general) {
+    for (let general = waiting.general.first; general !== undefined; general = waiting.general.first) {
       if (areEqual(general.value.time, time)) {
         this.deliverPair(arrival, general);
         isMatched = true;
       }
       if (low === undefined || !isEarlier(general.value.time, low)) break;
-      passed++;
+      waiting.general.shift();
     }
-    if (haveAllReported && passed > 0) waiting.general.splice(0, passed);
     if (isMatched) return;
-    if (haveAllReported && low !== undefined && isEarlier(time, low))
-      this.deliver(arrival.group, arrival.source, arrival.value);
+    if (low !== undefined && isEarlier(time, low)) this.deliver(arrival.group, arrival.source, arrival.value);
     else waiting.specific.push(arrival);
   }
 
   private arriveGeneral(waiting: Waiting, arrival: Arrival): void {
     waiting.general.push(arrival);
-    let count = 0;
-    for (const specific of waiting.specific) {
+    for (let specific = waiting.specific.first; specific !== undefined; specific = waiting.specific.first) {
       if (!areEqual(specific.value.time, arrival.value.time)) break;
       this.deliverPair(specific, arrival);
-      count++;
+      waiting.specific.shift();
     }
-    if (count > 0) waiting.specific.splice(0, count);
   }
 
   /** Delivers both values to the narrower of their two groups, which is the one that `specific` belongs to. */
