@@ -194,6 +194,7 @@ function alertPortOf(member: Member, globalKinds: readonly string[]) {
 function toResponse(reply: Reply): RawResponse {
   if (reply.kind === 'json') return { status: reply.status, body: compactJson(reply.value) };
   if (reply.kind === 'text') return { status: reply.status, body: reply.text };
+  if (reply.kind === 'pieces') return { status: reply.status, body: [...reply.pieces].join('') };
   if (reply.kind === 'empty') return { status: reply.status, body: '' };
   throw new Error(`no client of a change reads a reply of the kind ${reply.kind}`);
 }

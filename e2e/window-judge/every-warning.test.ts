@@ -8,7 +8,7 @@ import { warning } from '../../member/health/warnings/warning.ts';
 import { warningCodes, warningKinds } from '../../member/health/warnings/warnings.ts';
 import { OpenProblems } from '../../member/daemon/open-problems.ts';
 import { problemsOf } from '../../member/daemon/problems.ts';
-import { metricsText } from '../../member/io/statistics/prometheus-metrics.ts';
+import { metricsPieces } from '../../member/io/statistics/prometheus-metrics.ts';
 import { warningStatistics } from '../../member/io/statistics/statistics.ts';
 import { withoutSecrets } from '../../member/services/users/without-secrets.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
@@ -55,7 +55,7 @@ function verdictWith(shown: (answer: unknown) => unknown) {
 test.each(warningCodes)('%s reaches the metric, the alert and a connection, and keeps its secret', (code) => {
   const { severity = 'warning', impact, remedy } = warningKinds[code];
   const one = warning(code, ['x'], 'something is wrong', ': s3cr3t');
-  expect(metricsText(warningStatistics([one]))).toContain(`kapacitor_warning{code="${code}"} 1\n`);
+  expect([...metricsPieces(warningStatistics([one]))].join('')).toContain(`kapacitor_warning{code="${code}"} 1\n`);
 
   const alerts = alertsOf(one);
   const levels = { none: [], warning: [1], critical: [2] }[severity];

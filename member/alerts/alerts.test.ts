@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { toFormat5 } from './migrations/format-5.ts';
 import { toWirePublication } from './wire/events.ts';
-import { eventState, topic, topicEvents, topics } from './queries.ts';
+import { eventState, topic, topics } from './queries.ts';
 import { A, attempts, Bench, handler, observed, order } from './testing/bench.ts';
 import { publication } from './testing/publications.ts';
 import type { AlertsOutput } from './step/alerts-io.ts';
 import type { JsonValue, StoreRows } from '../base/cores/store.ts';
+import { listedEvents } from './testing/listed-events.ts';
 
 const at = (second: number): bigint => 1_500_000_000_000_000_000n + BigInt(second) * 1_000_000_000n;
 
@@ -30,8 +31,8 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     published(bench, { topic: 'cpu', event: 'a', level: 'OK', timeNs: at(1) });
     expect(topic(bench.state, 'cpu')?.level).toBe('INFO');
     expect(eventState(bench.state, 'cpu', 'a')?.timeNs).toBe(at(1));
-    expect(topicEvents(bench.state, 'cpu', 'INFO')?.map(({ id }) => id)).toEqual(['b']);
-    expect(topicEvents(bench.state, 'none', 'OK')).toBe(undefined);
+    expect(listedEvents(bench.state, 'cpu', 'INFO')?.map(({ id }) => id)).toEqual(['b']);
+    expect(listedEvents(bench.state, 'none', 'OK')).toBe(undefined);
   });
 
   test('lists topics by ID, filtered by pattern and minimum level', () => {
@@ -209,7 +210,7 @@ describe('a member without a cluster behaves like 1.5.4', () => {
       }
       bench.nowMs++;
     }
-    const known = (one: Bench): readonly string[] => topicEvents(one.state, 'cpu', 'OK')?.map(({ id }) => id) ?? [];
+    const known = (one: Bench): readonly string[] => listedEvents(one.state, 'cpu', 'OK')?.map(({ id }) => id) ?? [];
     expect(known(bench).length).toBeGreaterThan(100);
     expect(known(bench).length).toBeLessThan(200);
     expect(known(bench)).toEqual(expect.arrayContaining(['request 0', 'request 999']));

@@ -1,4 +1,5 @@
 /** Combines what the members say is firing, and puts it in words, for the window and for `kapacitor firing`. */
+import { atOnce, sortedInSteps, type Steps } from '../base/cores/steps.ts';
 import type { FiringAlert, RefusedRecoveries } from './firing.ts';
 
 export function firingKey({ topic, id }: Pick<FiringAlert, 'topic' | 'id'>): string {
@@ -79,6 +80,12 @@ function endableKeys(lists: ReadonlyMap<string, { readonly alerts: readonly Firi
 export function mergeFiring(
   lists: ReadonlyMap<string, { readonly alerts: readonly FiringAlert[] }>,
 ): readonly Firing[] {
+  return atOnce(mergeFiringInSteps(lists));
+}
+
+export function* mergeFiringInSteps(
+  lists: ReadonlyMap<string, { readonly alerts: readonly FiringAlert[] }>,
+): Steps<readonly Firing[]> {
   const endable = endableKeys(lists);
   const found = new Map<
     string,
@@ -86,6 +93,7 @@ export function mergeFiring(
   >();
   for (const [member, { alerts }] of lists)
     for (const alert of alerts) {
+      yield;
       const key = firingKey(alert);
       const known = found.get(key);
       if (known === undefined) found.set(key, { alert, highest: alert, member, levels: { [member]: alert.level } });
@@ -95,13 +103,16 @@ export function mergeFiring(
         if (severity[alert.level] > severity[known.highest.level]) known.highest = alert;
       }
     }
-  const all = Array.from(found, ([key, { alert: reported, highest, member, levels }]): Firing => {
+  const all: Firing[] = [];
+  for (const [key, { alert: reported, highest, member, levels }] of found) {
     const alert = reported.stale === true && endable.has(key) ? { ...reported, stale: false } : reported;
     const { level, message } = highest.level === alert.level ? alert : highest;
     const own = { key, sinceMs: Date.parse(alert.since), state: stateOf(alert), levels, member };
-    return Object.assign(own, alert, { level, message });
-  });
-  return all.sort(
+    all.push(Object.assign(own, alert, { level, message }));
+    yield;
+  }
+  return yield* sortedInSteps(
+    all,
     (a, b) =>
       Number(b.delivery === 'failing') - Number(a.delivery === 'failing') ||
       severity[b.level] - severity[a.level] ||

@@ -8,7 +8,6 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerOptions, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer, type Server as SecureServer } from 'node:https';
 import { Socket, type AddressInfo } from 'node:net';
-import { gzipSync } from 'node:zlib';
 import { errorText } from '../base/errors/error-text.ts';
 import { err, ok, type Result } from '../base/errors/result.ts';
 import type { Warning } from '../health/warnings/warning.ts';
@@ -21,7 +20,6 @@ import { FailedHandshakes } from './failed-handshakes.ts';
 import type { HttpsCertificate } from './https-certificate.ts';
 import { nameForLog } from '../io/logins/credentials.ts';
 import { compact, failure, type Exchange, type PlainReply } from './exchange.ts';
-import { compactJson, prettyJson } from '../io/documents/go-json.ts';
 import { refusal, type OriginSettings } from './origin-check.ts';
 import { listenFailure, type ListenAddress } from '../io/network/listen-address.ts';
 import { splitConnections, type LaneSplitter } from './lane-splitter.ts';
@@ -36,6 +34,7 @@ import { RefusedWriters } from './refused-writers.ts';
 import { isRecorded, RequestRecord } from './request-record.ts';
 import type { Route, Router } from './router.ts';
 import { laterWriteError } from './routes/later-writes.ts';
+import { jsonType, send } from './send-reply.ts';
 import { isCleanTopicPath } from './topic-paths.ts';
 import type { FastWrite } from './write-lane.ts';
 import type { Admission } from '../services/users/admission.ts';
@@ -110,7 +109,6 @@ const corsHeaders = [
 const maxHeaderSize = 128 * 1024;
 /** A whole fleet connects after a restart, and Node's 511 are too few. The system lowers this to its own limit. */
 const backlog = 65_535;
-const jsonType = 'application/json; charset=utf-8';
 
 export async function openApiServer(
   address: ListenAddress,
@@ -132,7 +130,7 @@ export async function openApiServer(
       () => record.finish(response.statusCode),
       (error: unknown) => {
         record.finish(error instanceof BodyError ? error.status : 500);
-        answerFailure(error, request, response, options);
+        return answerFailure(error, request, response, options);
       },
     );
   };
@@ -251,12 +249,12 @@ function createLaneAnswer({ version, now }: ApiServerOptions): () => string {
  * Responds to a request that threw an exception. An unreadable body is a client error. Any other exception is a server
  * error and is logged.
  */
-function answerFailure(
+async function answerFailure(
   error: unknown,
   request: IncomingMessage,
   response: ServerResponse,
   options: ApiServerOptions,
-): void {
+): Promise<void> {
   const isClients = error instanceof BodyError;
   if (!isClients)
     options.logger.error('request failed', ['uri', withoutPassword(request.url ?? '')], ['err', errorText(error)]);
@@ -264,7 +262,7 @@ function answerFailure(
   else {
     // Close the connection instead of waiting for the rest of a body that is not needed.
     if (!request.complete) response.shouldKeepAlive = false;
-    send(response, [], failure(isClients ? error.status : 500, errorText(error)));
+    await send(response, [], failure(isClients ? error.status : 500, errorText(error)));
   }
 }
 
@@ -383,13 +381,8 @@ async function answerPage(
     body: (limitBytes) => readBody(request, limits, limitBytes),
   });
   request.resume();
-  send(response, [...call.headers, ...headers], {
-    kind: 'text',
-    status,
-    text: html,
-    contentType: 'text/html; charset=utf-8',
-  });
-  limits.holdAnswer(response);
+  const reply = { kind: 'text', status, text: html, contentType: 'text/html; charset=utf-8' } as const;
+  await send(response, [...call.headers, ...headers], reply, { limits });
 }
 
 function hostOf({ socket }: IncomingMessage): string {
@@ -426,7 +419,7 @@ async function answer(
       if (method === 'POST' && writePaths.has(path))
         serving.refusedWriters.note(admitted.error, hostOf(request), options.now());
       request.resume();
-      return send(response, headers, refusedReply(admitted.error, path), isGzipped);
+      return send(response, headers, refusedReply(admitted.error, path), { isGzipped });
     }
     user = admitted.value;
     record.setUser(user.name);
@@ -435,7 +428,7 @@ async function answer(
   const showsDigests = user !== undefined && seesDigests(user);
   if (route === undefined) {
     request.resume();
-    return send(response, headers, failure(404, 'Not Found'), isGzipped);
+    return send(response, headers, failure(404, 'Not Found'), { isGzipped });
   }
   record.admitted(query);
   const handled = route.handle({
@@ -463,13 +456,8 @@ async function answer(
     return reply.write(response).finally(() => serving.streams.delete(response));
   }
   const isCleaned = hidesSecrets && reply.kind === 'json' && reply.status === 200 && areaOf(path) === 'api';
-  send(
-    response,
-    headers,
-    isCleaned ? { ...reply, value: withoutSecrets(reply.value, showsDigests) } : reply,
-    isGzipped,
-  );
-  serving.limits.holdAnswer(response);
+  const shown = isCleaned ? { ...reply, value: withoutSecrets(reply.value, showsDigests) } : reply;
+  await send(response, headers, shown, { isGzipped, limits: serving.limits });
 }
 
 function refusedReply({ status, message, isPlainText }: Refusal, path: string): PlainReply {
@@ -479,35 +467,19 @@ function refusedReply({ status, message, isPlainText }: Refusal, path: string): 
   return compact({ error: message }, status);
 }
 
-/** Node itself leaves out the body if the request's method is HEAD. */
-function send(response: ServerResponse, headers: readonly string[], reply: PlainReply, isGzipped = false): void {
-  const head = [...headers, 'Content-Type', ('contentType' in reply ? reply.contentType : undefined) ?? jsonType];
-  if (reply.kind === 'empty') return void response.writeHead(reply.status, head).end();
-  let body = bodyOf(reply);
-  if (reply.kind === 'bytes' && reply.fileName !== undefined)
-    head.push('Content-Disposition', `attachment; filename="${reply.fileName}"`);
-  if (isGzipped) {
-    body = gzipSync(body);
-    head.push('Content-Encoding', 'gzip');
-  }
-  head.push('Content-Length', String(Buffer.byteLength(body)));
-  response.writeHead(reply.status, head).end(body);
-}
-
-function bodyOf(reply: Exclude<PlainReply, { readonly kind: 'empty' }>): string | Uint8Array {
-  if (reply.kind === 'json')
-    return reply.style === 'pretty' ? prettyJson(reply.value) : `${compactJson(reply.value)}\n`;
-  return reply.kind === 'text' ? reply.text : reply.bytes;
-}
-
-function redirect(request: IncomingMessage, response: ServerResponse, location: string): void {
+async function redirect(request: IncomingMessage, response: ServerResponse, location: string): Promise<void> {
   request.resume();
   if (request.method !== 'GET' && request.method !== 'HEAD') {
     response.writeHead(301, ['Location', location, 'Content-Length', '0']).end();
     return;
   }
   const text = `<a href="${location.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&#34;')}">Moved Permanently</a>.\n\n`;
-  send(response, ['Location', location], { kind: 'text', status: 301, text, contentType: 'text/html; charset=utf-8' });
+  await send(response, ['Location', location], {
+    kind: 'text',
+    status: 301,
+    text,
+    contentType: 'text/html; charset=utf-8',
+  });
 }
 
 /** Logs one info line per request after the response has been sent. Passwords in the query are masked. */

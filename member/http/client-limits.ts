@@ -57,8 +57,7 @@ export class ClientLimits {
    * Counts a large response against the memory limit until the client has received it. Closes the connection if the
    * response would exceed the limit.
    */
-  holdAnswer(response: ServerResponse): void {
-    const bytes = response.writableLength;
+  holdAnswer(response: ServerResponse, bytes: number): void {
     if (bytes < largeAnswer) return;
     if (this.hold(bytes)) response.once('close', () => this.drop(bytes));
     else response.destroy();

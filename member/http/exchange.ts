@@ -2,6 +2,7 @@
 import type { ServerResponse } from 'node:http';
 import type { Result } from '../base/errors/result.ts';
 import type { GoJson } from '../io/documents/go-json.ts';
+import { jsonPieces, listedCount } from '../io/documents/json-pieces.ts';
 import type { Query } from '../io/network/query.ts';
 import type { OperationError } from '../api/operation-error.ts';
 
@@ -37,6 +38,15 @@ export type PlainReply =
   /** Even for text, the default content type is JSON, as in 1.5.4's responses to `/write`. */
   | { readonly kind: 'text'; readonly status: number; readonly text: string; readonly contentType?: string }
   | {
+      /** A text that is made while it is sent. Each piece must be quick to make, and may be empty. */
+      readonly kind: 'pieces';
+      readonly status: number;
+      readonly pieces: Iterable<string>;
+      /** About how many items it keeps in memory until it has been sent. */
+      readonly heldItems: number;
+      readonly contentType?: string;
+    }
+  | {
       readonly kind: 'bytes';
       readonly status: number;
       readonly bytes: Uint8Array;
@@ -64,10 +74,18 @@ export function compact(value: GoJson, status = 200): PlainReply {
   return { kind: 'json', status, value, style: 'compact' };
 }
 
-/** For answers that can be long, and need not look like those of 1.5.4. */
+/** For short answers that need not look like those of 1.5.4. */
 export function quickJson(value: unknown): PlainReply {
   return { kind: 'text', status: 200, text: `${JSON.stringify(value)}\n` };
 }
+
+/** Like `quickJson`, for an answer whose lists can be long. */
+export function quickList(value: unknown): PlainReply {
+  return { kind: 'pieces', status: 200, pieces: jsonPieces(value, 'plain'), heldItems: listedCount(value) ?? 0 };
+}
+
+/** Nobody reads this. It is for the access log. */
+export const clientHasLeft = failure(408, 'the client has closed the connection');
 
 /** Who makes a request that has no body. */
 export function personOf({ login = '', query }: Exchange): { readonly login: string; readonly author: string } {

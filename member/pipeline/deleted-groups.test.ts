@@ -2,6 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { GroupTable } from './engine/groups.ts';
 import { postedRows } from './testing/random-series.ts';
 import { RunningScript } from './testing/run-script.ts';
+import { wholeOutput } from './testing/whole-output.ts';
 
 const deleting = '|barrier().idle(2s).delete(TRUE)';
 
@@ -11,7 +12,7 @@ function running(nodes: string, { a = ".groupBy('h')", b = a, afterB = deleting 
     ${nodes}|httpOut('o')|httpPost('http://collector/o')`);
   return {
     script,
-    groups: () => script.run.httpOutput('o')?.series?.filter(Boolean).length ?? 0,
+    groups: () => wholeOutput(script.run, 'o')?.series?.filter(Boolean).length ?? 0,
     passTo: (ms: number) => {
       script.passTo(ms);
       script.world.answerAll();

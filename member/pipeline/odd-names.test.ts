@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { present } from '../base/errors/assert.ts';
 import { RunningScript } from './testing/run-script.ts';
+import { wholeOutput } from './testing/whole-output.ts';
 
 const line = 'm,__proto__=a,constructor=b,toString=c __proto__=1,valueOf="x" 1000000000';
 const ownTags = [
@@ -35,7 +36,7 @@ test('tags and fields named after Object properties appear in event data, in the
   expect(script.world.writes.map(({ lines }) => lines)).toEqual([
     'm,__proto__=a,constructor=b,hasOwnProperty=d,toString=c __proto__=1,valueOf="x" 1000000000\n',
   ]);
-  expect(script.run.httpOutput('o')?.series).toMatchObject([{ columns: ['time', '__proto__', 'valueOf'] }]);
+  expect(wholeOutput(script.run, 'o')?.series).toMatchObject([{ columns: ['time', '__proto__', 'valueOf'] }]);
 });
 
 test('a batch keeps tags that are named after Object properties, even when no field has the same name', () => {
@@ -56,7 +57,7 @@ test('a tag named after an Object property works in groupBy, default and combine
     a|combine(lambda: "v" == 1.0, lambda: "v" == 2.0).as('one', 'two')|httpOut('combine')`);
   script.write('m,__proto__=a v=1 1', 'm,__proto__=a v=2 1', 'm,__proto__=a v=3 2');
   const tagsOf = (output: string) =>
-    script.run.httpOutput(output)?.series?.map((row) => Object.entries(row?.tags ?? {}));
+    wholeOutput(script.run, output)?.series?.map((row) => Object.entries(row?.tags ?? {}));
   expect(tagsOf('default')).toEqual([
     [
       ['__proto__', 'a'],
@@ -78,7 +79,7 @@ test.each([
   const script = new RunningScript(`stream|from()${nodes}|httpOut('o')`);
   script.world.replicas.set('a', 1);
   script.write('m v=1 1');
-  const tags = script.run.httpOutput('o')?.series?.map((row) => Object.entries(row?.tags ?? {}));
+  const tags = wholeOutput(script.run, 'o')?.series?.map((row) => Object.entries(row?.tags ?? {}));
   expect(tags).toEqual([[['__proto__', 'a']]]);
 });
 

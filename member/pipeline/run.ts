@@ -3,7 +3,7 @@ import type { Millis } from '../base/time/deadline.ts';
 import type { JsonValue } from '../base/cores/store.ts';
 import type { WriteBody } from '../influx/block.ts';
 import type { QueriedBatch } from '../influx/queried-batch.ts';
-import type { QueryResult } from '../influx/result.ts';
+import type { LongResult } from '../influx/long-result.ts';
 import type { LastError, PointError } from './engine/node-errors.ts';
 import type { Bookmark } from './engine/slices.ts';
 import type { Growth } from './engine/group-growth.ts';
@@ -65,7 +65,7 @@ export interface PipelineRun {
   /** Graphviz text for a running task. */
   dot(view: DotView): string;
   httpOutputNames(): readonly string[];
-  httpOutput(name: string): QueryResult | undefined;
+  httpOutput(name: string): LongResult | undefined;
   /** Calls `done` once `snapshot()` is up to date. If the run ends first, `done` is called at that point. */
   prepareSnapshot(done: () => void): void;
   /** The node state that persists across a restart. Null if no node has any. */

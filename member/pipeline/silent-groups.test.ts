@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { RunningScript } from './testing/run-script.ts';
+import { wholeOutput } from './testing/whole-output.ts';
 
 const scripts: Readonly<Record<string, string>> = {
   httpOut: `|httpOut('kept')`,
@@ -27,7 +28,7 @@ function keptOf(nodes: string, times: number): unknown {
     script.run.write(limits);
   }
   script.write(...lines('silent', 12, 1), ...lines('silent', 13, 1));
-  return script.run.httpOutput('kept')?.series?.find((row) => row?.tags['host'] === 'silent');
+  return wholeOutput(script.run, 'kept')?.series?.find((row) => row?.tags['host'] === 'silent');
 }
 
 describe('points of a silent group survive after their blocks are dropped', () => {
@@ -50,7 +51,7 @@ a|join(b).as('a', 'b')|httpOut('kept')`;
     const body = running.parse(new TextEncoder().encode(loud.join('\n')));
     for (let i = 0; i < 200; i++) running.run.write(body);
     running.write('b,host=silent v=2 1000000000');
-    expect(running.run.httpOutput('kept')?.series?.find((row) => row?.tags['host'] === 'silent')?.values).toEqual([
+    expect(wholeOutput(running.run, 'kept')?.series?.find((row) => row?.tags['host'] === 'silent')?.values).toEqual([
       [{ timeNs: 1_000_000_000n }, 1, 2],
     ]);
   });

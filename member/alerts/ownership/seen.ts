@@ -137,7 +137,7 @@ export function otherShownSources(
 }
 
 /** The IDs in a topic of which some source's stored, pending or held level may not be OK. */
-export function possiblyOpen(state: OwnershipState, id: string): ReadonlySet<string> {
+export function possiblyOpen(state: OwnershipState, id: string): Set<string> {
   const ids = new Set(undeliveredIds(state, id));
   const topic = state.topics.get(id);
   for (const [event, { level }] of topic?.events.outlines() ?? []) if (level !== 'OK') ids.add(event);

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { createAlerts } from '../alerts.ts';
-import { eventState, topic, topicEvents } from '../queries.ts';
+import { eventState, topic } from '../queries.ts';
 import { Outgoing } from '../step/outgoing.ts';
 import { A } from '../testing/bench.ts';
 import { publication } from '../testing/publications.ts';
 import { toStoredRegister } from '../wire/registers.ts';
 import { addOwnSend } from './head-merging.ts';
 import { isWhole } from './registers.ts';
+import { listedEvents } from '../testing/listed-events.ts';
 
 /** A standalone member that keeps two recoveries whole. Its writes reach `disk` only when the test commits them. */
 function start(disk = new Map(), options = {}) {
@@ -49,19 +50,19 @@ test('only open alerts and the newest recoveries stay in memory, and the others 
   const member = start();
   member.publish('abcde', 'CRITICAL');
   member.publish('bcde', 'OK');
-  const before = topicEvents(member.state, 'cpu', 'OK');
+  const before = listedEvents(member.state, 'cpu', 'OK');
   member.commit();
   expect(member.whole()).toBe('ade');
 
-  expect(topicEvents(member.state, 'cpu', 'WARNING')).toEqual(before.slice(0, 1));
+  expect(listedEvents(member.state, 'cpu', 'WARNING')).toEqual(before.slice(0, 1));
   expect(member.whole()).toBe('ade');
-  expect(topicEvents(member.state, 'cpu', 'OK')).toEqual(before);
+  expect(listedEvents(member.state, 'cpu', 'OK')).toEqual(before);
   member.step({ kind: 'wake' });
   expect(member.whole()).toBe('abc');
 
   const restarted = start(member.disk);
   expect(restarted.whole()).toBe('a');
-  expect(topicEvents(restarted.state, 'cpu', 'OK')).toEqual(before);
+  expect(listedEvents(restarted.state, 'cpu', 'OK')).toEqual(before);
 });
 
 test('a recovery stays in memory while its row still has the level before', () => {
@@ -91,7 +92,7 @@ test('a shelved alert can fire again, expire, and be deleted with its topic', ()
   member.step({ kind: 'wake' }, 3_600_000);
   member.publish('fgh', 'OK');
   member.commit();
-  expect(topicEvents(member.state, 'cpu', 'OK').map(({ id }) => id)).toEqual(['a', 'f', 'g', 'h']);
+  expect(listedEvents(member.state, 'cpu', 'OK').map(({ id }) => id)).toEqual(['a', 'f', 'g', 'h']);
   member.step({ kind: 'delete-topic', topic: 'cpu' });
   member.commit();
   expect([...member.disk.keys()].filter((name) => name.startsWith('alert-registers'))).toEqual([]);
@@ -109,7 +110,7 @@ test('the shelved alerts of a task’s own topic follow their node when an edit 
   member.step({ kind: 'open-inline', topic: to, handlers: [] });
   member.commit();
   expect(member.whole(to)).toHaveLength(2);
-  expect(topicEvents(member.state, to, 'OK').map(({ details }) => details[0])).toEqual(['a', 'b', 'c', 'd']);
+  expect(listedEvents(member.state, to, 'OK').map(({ details }) => details[0])).toEqual(['a', 'b', 'c', 'd']);
 });
 
 test('what only memory knows of a state outlasts further sends and the shelf, and is not stored', () => {

@@ -1,4 +1,5 @@
 /** What the page's forms can do. The checks and the changes are those of the API's routes. */
+import { inTurns } from '../../io/clock/in-turns.ts';
 import { isDeepStrictEqual } from 'node:util';
 import type { Matched } from '../../alerts/matchers/matching.ts';
 import { firingKey } from '../../api/firing-account.ts';
@@ -94,7 +95,7 @@ async function acknowledge({ api, form, visitor }: Submission, { topic, id }: Al
   const length = form.get('for') ?? '';
   if (!Object.hasOwn(acknowledgementLengths, length)) return err({ status: 400, message: 'choose one of the times' });
   // The page may have been open for long. Nobody must acknowledge a level that they have not seen.
-  const level = api.topics.firing().find((one) => one.topic === topic && one.id === id)?.level;
+  const level = (await inTurns(api.topics.firingInSteps())).find((one) => one.topic === topic && one.id === id)?.level;
   if (level !== undefined && level !== form.get('level'))
     return err({ status: 409, message: `the alert has become ${level} since you loaded the page` });
   const forMs = length === '' ? undefined : Number(lengthOf(length)) / 1e6;

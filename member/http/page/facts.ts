@@ -6,11 +6,13 @@ import { startOf } from '../../alerts/history/position.ts';
 import { compileMatch, type Matched } from '../../alerts/matchers/matching.ts';
 import type { SeenState } from '../../alerts/ownership/seen.ts';
 import type { FiringAlert, RefusedRecoveries } from '../../api/firing.ts';
-import { firingKey, mergeFiring, type Firing } from '../../api/firing-account.ts';
+import { firingKey, mergeFiringInSteps, type Firing } from '../../api/firing-account.ts';
 import type { HandlerResult, HistoryChange, HistoryEntry, HistoryPage } from '../../api/history.ts';
 import type { GroupOutlook, SilenceView } from '../../api/silences.ts';
 import { ownOf } from '../../base/values/own-members.ts';
 import { alertDigest } from '../../base/alerts/page-link.ts';
+import type { Steps } from '../../base/cores/steps.ts';
+import { inTurns } from '../../io/clock/in-turns.ts';
 import type { Query } from '../../io/network/query.ts';
 import { withoutSecrets } from '../../services/users/without-secrets.ts';
 import type { PageApi } from './page-api.ts';
@@ -62,11 +64,12 @@ export interface AlertFacts extends Matched {
 /** A long search must not hold up somebody who has just been woken. It is enough to give up on one member that hangs. */
 const historyLimitMs = 4_000;
 
-export function clusterFacts(api: PageApi): ClusterFacts {
+export async function clusterFacts(api: PageApi): Promise<ClusterFacts> {
   const { members, 'member-id': self } = api.clusterView();
   const missing = members.filter(({ status }) => status !== 'alive').length;
   const open = api.silences.list().filter(({ status }) => status !== 'ended');
-  const firing = mergeFiring(new Map([[self, { alerts: api.topics.firing().map(withoutError) }]]));
+  const alerts = (await inTurns(api.topics.firingInSteps())).map(withoutError);
+  const firing = await inTurns(mergeFiringInSteps(new Map([[self, { alerts }]])));
   return {
     nowMs: api.silences.wallMs(),
     member: members.find(({ id }) => id === self)?.api ?? self,
@@ -108,6 +111,14 @@ function withoutError(alert: FiringAlert): FiringAlert {
   return alert.failure === undefined ? alert : (withoutSecrets(alert) as FiringAlert);
 }
 
+function* findEvent({ topics }: PageApi, topic: string, isWanted: (id: string) => boolean): Steps<string | undefined> {
+  for (const { id } of (yield* topics.eventsInSteps(topic, 'OK')) ?? []) {
+    if (isWanted(id)) return id;
+    yield;
+  }
+  return undefined;
+}
+
 /** Reads the alert's name from its link (see `alertPlace`). Undefined if nothing is known about such an alert. */
 export async function alertFacts(
   api: PageApi,
@@ -118,7 +129,7 @@ export async function alertFacts(
   const [topic, key] = [query.get('topic'), query.get('key')];
   if (topic === '') return undefined;
   const isWanted = (id: string): boolean => (key === '' ? id === query.get('id') : alertDigest(id) === key);
-  const known = key === '' ? query.get('id') : api.topics.events(topic, 'OK')?.find((one) => isWanted(one.id))?.id;
+  const known = key === '' ? query.get('id') : await inTurns(findEvent(api, topic, isWanted));
   const firing = cluster.firing.find((one) => one.topic === topic && isWanted(one.id));
   const state = known === undefined ? undefined : api.topics.event(topic, known);
   const search = historySearch(api);

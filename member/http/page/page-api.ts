@@ -1,4 +1,5 @@
 /** What the page needs from the member: the functions that the API's routes call. */
+import type { Steps } from '../../base/cores/steps.ts';
 import type { SeenState } from '../../alerts/ownership/seen.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
 import type { OperationError } from '../../api/operation-error.ts';
@@ -8,7 +9,7 @@ import type { FiringRoutesApi, SilenceRoutesApi } from '../routes/silences.ts';
 export interface PageApi {
   readonly topics: FiringRoutesApi & {
     event(topic: string, id: string): SeenState | undefined;
-    events(topic: string, minLevel: 'OK'): readonly { readonly id: string }[] | undefined;
+    eventsInSteps(topic: string, minLevel: 'OK'): Steps<readonly { readonly id: string }[] | undefined>;
   };
   readonly silences: SilenceRoutesApi;
   readonly history: Pick<HistoryRoutesApi, 'page' | 'sendRefused'> & {

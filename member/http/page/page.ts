@@ -210,7 +210,7 @@ export class OnCallPage {
     if (visitor.refusal !== null)
       return this.#show(request, visitor, { form, reason: 'your login may only read', status: 403 });
     const { api } = this.#options;
-    const cluster = clusterFacts(api);
+    const cluster = await clusterFacts(api);
     const done = await act({
       api,
       visitor,
@@ -228,7 +228,12 @@ export class OnCallPage {
     refused?: NonNullable<Surroundings['refused']> & { readonly status: number },
   ): Promise<PageReply> {
     const { api } = this.#options;
-    const surroundings = { cluster: clusterFacts(api), visitor, here: hereOf(request), ...(refused && { refused }) };
+    const surroundings = {
+      cluster: await clusterFacts(api),
+      visitor,
+      here: hereOf(request),
+      ...(refused && { refused }),
+    };
     if (request.path === pagePath) return reply(refused?.status ?? 200, overview(surroundings));
     const alert = await alertFacts(api, surroundings.cluster, request.query, 'show');
     if (alert === undefined) return reply(404, unknownAlertView(surroundings));

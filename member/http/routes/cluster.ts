@@ -27,7 +27,7 @@ import type { StampedObservation } from '../../base/cores/observation.ts';
 import type { Result } from '../../base/errors/result.ts';
 import { isWireObject } from '../../base/values/wire-value.ts';
 import { withoutSecrets } from '../../services/users/without-secrets.ts';
-import { failure, json, noContent, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import { failure, json, noContent, quickList, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 import { lineBatcher } from './line-batcher.ts';
@@ -91,7 +91,7 @@ function receiversRoute(api: Pick<ClusterApi, 'receivers'>): Route {
     pattern: basePath + receiversPath,
     // The answer for an `inbox` would confirm a guessed address.
     handle: ({ query, hidesSecrets }) =>
-      quickJson(api.receivers(query.all('topic')[0], hidesSecrets === true ? '' : query.get('inbox'))),
+      quickList(api.receivers(query.all('topic')[0], hidesSecrets === true ? '' : query.get('inbox'))),
   };
 }
 
@@ -128,9 +128,9 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
       pattern: basePath + loadedPath,
       handle: () => json({ loaded: api.loaded() } satisfies Sent<typeof loadedList>),
     },
-    { method: 'GET', pattern: basePath + dutiesPath, handle: () => quickJson(api.duties()) },
+    { method: 'GET', pattern: basePath + dutiesPath, handle: () => quickList(api.duties()) },
     receiversRoute(api),
-    { method: 'GET', pattern: basePath + sharedTasksPath, handle: () => quickJson(api.sharedTasks()) },
+    { method: 'GET', pattern: basePath + sharedTasksPath, handle: () => quickList(api.sharedTasks()) },
     { method: 'GET', pattern: basePath + sourcesPath, handle: () => json(api.sources()) },
     {
       method: 'GET',

@@ -1,13 +1,14 @@
 /** Code shared by the task, template, recording and replay routes (http-api.md#lists). */
 import type { Result } from '../../base/errors/result.ts';
+import { LazyList } from '../../base/values/lazy-list.ts';
 import type { WireValue } from '../../base/values/wire-value.ts';
+import { resultPieces, type LongResult } from '../../influx/long-result.ts';
 import type { ApiError } from '../../tasks/api-error.ts';
 import { readListQuery, selectPage } from '../../tasks/list-query.ts';
 import { failure, json, noContent, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../../io/documents/go-json.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
-import { mapInTurns } from '../../io/clock/in-turns.ts';
 
 export type Work<T> = (body: WireValue) => Promise<Result<T, ApiError>>;
 
@@ -39,6 +40,11 @@ export function collectionRoutes({ path, kind, list, show, remove, patch }: Coll
   ];
 }
 
+/** What an `httpOut` node shows. */
+export function outputReply(output: LongResult): PlainReply {
+  return { kind: 'pieces', status: 200, pieces: resultPieces(output), heldItems: output.count };
+}
+
 /** Parses the request body and passes it to `work`. `show` turns the result into the response. */
 export async function workOn<T>(
   exchange: Exchange,
@@ -54,22 +60,20 @@ export async function workOn<T>(
  * Returns one page of a paginated list, with the default fields unless the request specifies others. Each object's
  * properties are sorted by name. Requesting an unknown field is an error, unless the page is empty.
  */
-export async function listPage<T extends { readonly id: string }>(
+export function listPage<T extends { readonly id: string }>(
   exchange: Exchange,
   name: string,
   usualFields: readonly string[],
   all: readonly T[],
   valueOf: (item: T, field: string) => GoJson,
   knownFields = usualFields,
-): Promise<PlainReply> {
+): PlainReply {
   const query = readListQuery(exchange.query, usualFields);
   if (!query.ok) return failure(query.error.status, query.error.message);
   const fields = [...query.value.fields].sort();
   const page = selectPage(all, query.value, ({ id }) => id);
   const unknown = fields.find((field) => !knownFields.includes(field));
   if (page.length > 0 && unknown !== undefined) return failure(400, `unsupported field ${JSON.stringify(unknown)}`);
-  const items = await mapInTurns(page, (item) =>
-    Object.fromEntries(fields.map((field) => [field, valueOf(item, field)])),
-  );
+  const items = LazyList.of(page, (item) => Object.fromEntries(fields.map((field) => [field, valueOf(item, field)])));
   return json({ [name]: items });
 }

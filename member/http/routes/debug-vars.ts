@@ -5,7 +5,6 @@ import type { debugVars } from '../../api/routes/server.ts';
 import { formatGoDuration } from '../../base/time/duration.ts';
 import { compactJson, type GoJson } from '../../io/documents/go-json.ts';
 import type { MemberFigures, Statistic } from '../../io/statistics/statistics.ts';
-import { mapInTurns } from '../../io/clock/in-turns.ts';
 import type { Route } from '../router.ts';
 
 export interface DebugVarsApi {
@@ -14,7 +13,7 @@ export interface DebugVarsApi {
   clusterId(): string;
   serverId(): string;
   figures(): MemberFigures;
-  statistics(): readonly Statistic[];
+  statistics(): Iterable<Statistic>;
   readonly commandLine: readonly string[];
 }
 
@@ -25,7 +24,7 @@ export function debugVarsRoutes(api: DebugVarsApi): readonly Route[] {
       pattern: basePath + debugVarsPath,
       isDebug: true,
       isForEverybody: true,
-      handle: async () => ({ kind: 'text', status: 200, text: lines(view(api), await statisticsText(api)) }),
+      handle: () => ({ kind: 'pieces', status: 200, pieces: lines(api), heldItems: 0 }),
     },
   ];
 }
@@ -33,11 +32,16 @@ export function debugVarsRoutes(api: DebugVarsApi): readonly Route[] {
 /**
  * Formats an object with one property per line, as in Kapacitor 1.5.4, because people search the output with `grep`.
  */
-function lines(members: Readonly<Record<string, GoJson>>, statistics: string): string {
-  const texts = Object.entries(members).map(
-    ([name, value]) => `${JSON.stringify(name)}: ${name === 'kapacitor' ? statistics : compactJson(value)}`,
-  );
-  return `{\n${texts.join(',\n')}\n}\n`;
+function* lines(api: DebugVarsApi): Generator<string> {
+  const members: Readonly<Record<string, GoJson>> = view(api);
+  let before = '{';
+  for (const [name, value] of Object.entries(members)) {
+    yield `${before}\n${JSON.stringify(name)}: `;
+    if (name === 'kapacitor') yield* statisticsPieces(api);
+    else yield compactJson(value);
+    before = ',';
+  }
+  yield '\n}\n';
 }
 
 /** Formats the average execution time as text, as 1.5.4 does. Telegraf's plugin crashes if it finds a number. */
@@ -48,18 +52,20 @@ function durationText({ avg_exec_time_ns: average }: Statistic['values']): { rea
 const identityOf = (api: DebugVarsApi) => ({ cluster_id: api.clusterId(), host: api.host, server_id: api.serverId() });
 
 /** Thousands of tasks give megabytes. */
-async function statisticsText(api: DebugVarsApi): Promise<string> {
+function* statisticsPieces(api: DebugVarsApi): Generator<string> {
   const identity = identityOf(api);
-  const texts = await mapInTurns(api.statistics(), ({ name, tags, values }, index) => {
+  let index = 0;
+  yield '{';
+  for (const { name, tags, values } of api.statistics()) {
     const shown = {
       name,
       tags: { ...tags, ...identity },
       values: { ...values, ...durationText(values) },
     } satisfies Record<keyof Sent<typeof debugVars>['kapacitor'][string], GoJson>;
     // Any unique key will do. Kapacitor 1.5.4 uses random keys, so clients identify a statistic by its name and tags.
-    return `${compactJson(`${name}-${index}`)}:${compactJson(shown)}`;
-  });
-  return `{${texts.join()}}`;
+    yield `${index === 0 ? '' : ','}${compactJson(`${name}-${index++}`)}:${compactJson(shown)}`;
+  }
+  yield '}';
 }
 
 /** `lines` fills in `kapacitor`. */

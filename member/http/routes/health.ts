@@ -2,7 +2,7 @@
 import { version } from '../../base/commands/version.ts';
 import { json } from '../exchange.ts';
 import type { Route } from '../router.ts';
-import { metricsText } from '../../io/statistics/prometheus-metrics.ts';
+import { metricsPieces } from '../../io/statistics/prometheus-metrics.ts';
 import type { Statistic } from '../../io/statistics/statistics.ts';
 import { hiddenText } from '../../api/hidden.ts';
 
@@ -13,7 +13,7 @@ export interface HealthApi {
   warnings(hidesSecrets: boolean): readonly string[];
   /** What this member still lacks after its start, before another one may be stopped. */
   notReadyReasons(hidesSecrets: boolean): readonly string[];
-  statistics(): readonly Statistic[];
+  statistics(): Iterable<Statistic>;
 }
 
 export function healthRoutes(api: HealthApi): readonly Route[] {
@@ -45,15 +45,16 @@ export function healthRoutes(api: HealthApi): readonly Route[] {
       pattern: '/metrics',
       isForEverybody: true,
       handle: ({ hidesSecrets }) => ({
-        kind: 'text',
+        kind: 'pieces',
         status: 200,
-        text: metricsText(hidesSecrets === true ? api.statistics().map(withoutError) : api.statistics()),
+        pieces: metricsPieces(hidesSecrets === true ? withoutErrors(api.statistics()) : api.statistics()),
+        heldItems: 0,
         contentType: 'text/plain; version=0.0.4; charset=utf-8',
       }),
     },
   ];
 }
 
-function withoutError(statistic: Statistic): Statistic {
-  return 'error' in statistic.tags ? { ...statistic, tags: { ...statistic.tags, error: hiddenText } } : statistic;
+function* withoutErrors(statistics: Iterable<Statistic>): Iterable<Statistic> {
+  for (const one of statistics) yield 'error' in one.tags ? { ...one, tags: { ...one.tags, error: hiddenText } } : one;
 }

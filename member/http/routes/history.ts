@@ -21,7 +21,7 @@ import { plainJson } from '../../base/values/wire-value.ts';
 import type { Query } from '../../io/network/query.ts';
 import { authorCheck, exactly, lengthOf, optional } from '../../services/silences/silence-request.ts';
 import { withoutSecrets } from '../../services/users/without-secrets.ts';
-import { failure, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import { clientHasLeft, failure, quickJson, quickList, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 
@@ -56,9 +56,9 @@ export function historyRoutes(
         const search = readSearch(query, api.wallMs(), ofPage, tasks);
         if (!search.ok) return failure(400, search.error);
         const page = await api.page(search.value, hasLeft);
-        if (page === null) return failure(408, 'the client has closed the connection');
+        if (page === null) return clientHasLeft;
         const answer = withTaskWarning(page, search.value, tasks);
-        return quickJson(hidesSecrets === true ? withoutSecrets(answer) : answer);
+        return quickList(hidesSecrets === true ? withoutSecrets(answer) : answer);
       },
     },
     {
@@ -70,8 +70,8 @@ export function historyRoutes(
         if (!search.ok) return failure(400, search.error);
         const focus = { handler: query.get('handler') || undefined, by: query.get('by') || undefined };
         const summary = await api.summary(search.value, hasLeft, focus);
-        if (summary === null) return failure(408, 'the client has closed the connection');
-        return quickJson(withTaskWarning(summary, search.value, tasks));
+        if (summary === null) return clientHasLeft;
+        return quickList(withTaskWarning(summary, search.value, tasks));
       },
     },
     {
@@ -81,7 +81,7 @@ export function historyRoutes(
         const search = readSearch(query, api.wallMs(), ofEvents, []);
         if (!search.ok) return failure(400, search.error);
         const page = members.events(search.value.fromMs, search.value.before.ms);
-        return quickJson(hidesSecrets === true ? { ...page, changes: page.changes.map(withoutUsers) } : page);
+        return quickList(hidesSecrets === true ? { ...page, changes: page.changes.map(withoutUsers) } : page);
       },
     },
     { method: 'POST', pattern: basePath + sendAgainPath, handle: (exchange) => sendAgain(exchange, api) },

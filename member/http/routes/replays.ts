@@ -3,14 +3,13 @@
  * replay's path, so they don't mix with those of the live task.
  */
 import { formatRfc3339 } from '../../base/time/rfc3339.ts';
-import { queryResultJson } from '../../influx/result-json.ts';
 import type { Replay } from '../../tasks/recordings/recording.ts';
 import type { ReplayService } from '../../services/recordings/replay-service.ts';
 import { basePath } from '../../api/paths.ts';
 import { failure, json, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../../io/documents/go-json.ts';
 import type { Route } from '../router.ts';
-import { collectionRoutes, listPage, workOn, type Work } from './collection.ts';
+import { collectionRoutes, listPage, outputReply, workOn, type Work } from './collection.ts';
 import { selfLink, statsView } from './task-view.ts';
 
 const path = `${basePath}/replays`;
@@ -58,7 +57,7 @@ function show(id: string, api: ReplayService): PlainReply {
   const slash = id.indexOf('/');
   if (slash > 0) {
     const output = api.output(id.slice(0, slash), id.slice(slash + 1));
-    if (output !== undefined) return { kind: 'text', status: 200, text: queryResultJson(output) };
+    if (output !== undefined) return outputReply(output);
   }
   const replay = api.get(id);
   if (replay === undefined) return failure(404, 'could not find replay: no replay exists');

@@ -5,15 +5,27 @@ import type { Silence } from '../../alerts/model/silence.ts';
 import type { firingList, FiringAlert, RefusedRecoveries } from '../../api/firing.ts';
 import type { OperationError } from '../../api/operation-error.ts';
 import { acknowledgementsPath, basePath, firingPath, silencesPath } from '../../api/paths.ts';
-import type { Sent } from '../../api/routes/route.ts';
+import type { Sent, SentFields } from '../../api/routes/route.ts';
 import type { acknowledgementList, savedSilence, silenceList, GroupOutlook, SilenceView } from '../../api/silences.ts';
+import type { Steps } from '../../base/cores/steps.ts';
 import type { Result } from '../../base/errors/result.ts';
 import { unknownTaskWarnings, type NamedTask } from '../../base/rules/rule-name.ts';
+import { LazyList } from '../../base/values/lazy-list.ts';
 import { list, text } from '../../base/values/shape.ts';
 import { plainJson } from '../../base/values/wire-value.ts';
+import { inTurnsUnless } from '../../io/clock/in-turns.ts';
 import { authorCheck, exactly, lengthOf, optional, readSilence } from '../../services/silences/silence-request.ts';
 import { withoutSecrets } from '../../services/users/without-secrets.ts';
-import { failure, personOf, quickJson, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import {
+  clientHasLeft,
+  failure,
+  personOf,
+  quickJson,
+  quickList,
+  replyOf,
+  type Exchange,
+  type PlainReply,
+} from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 
@@ -29,6 +41,7 @@ export interface SilenceRoutesApi {
 
 export interface FiringRoutesApi {
   firing(): readonly FiringAlert[];
+  firingInSteps(): Steps<readonly FiringAlert[]>;
   refusedRecoveries(): readonly RefusedRecoveries[];
   groupsOf(alerts: Alerts): readonly GroupOutlook[];
 }
@@ -48,19 +61,21 @@ export function silenceRoutes(
     {
       method: 'GET',
       pattern: basePath + firingPath,
-      handle({ hidesSecrets }) {
+      async handle({ hidesSecrets, hasLeft }) {
+        const alerts = await inTurnsUnless(hasLeft, topics.firingInSteps());
+        if (alerts === null) return clientHasLeft;
         const recoveries = topics.refusedRecoveries();
-        const list: Sent<typeof firingList> = {
-          alerts: topics.firing(),
+        const list: SentFields<typeof firingList> = {
+          alerts: LazyList.of(alerts, (one) => one),
           'refused-recoveries': recoveries.length > 0 ? recoveries : undefined,
         };
-        return quickJson(hidesSecrets === true ? withoutSecrets(list) : list);
+        return quickList(hidesSecrets === true ? withoutSecrets(list) : list);
       },
     },
     {
       method: 'GET',
       pattern: basePath + silencesPath,
-      handle: () => quickJson({ silences: api.list(), warnings: [] } satisfies Sent<typeof silenceList>),
+      handle: () => quickList({ silences: api.list(), warnings: [] } satisfies Sent<typeof silenceList>),
     },
     { method: 'POST', pattern: basePath + silencesPath, handle: (exchange) => add(exchange, api, topics, listTasks()) },
     ending(silencesPath, 'silence'),

@@ -3,7 +3,6 @@ import { err, ok, type Result } from '../../base/errors/result.ts';
 import { isWireObject } from '../../base/values/wire-value.ts';
 import { listSenders } from '../../health/tasks/receiver-status.ts';
 import type { JudgedTask } from '../../health/tasks/task-report.ts';
-import { queryResultJson } from '../../influx/result-json.ts';
 import type { DotView } from '../../pipeline/run.ts';
 import { badRequest } from '../../tasks/api-error.ts';
 import { inOrder } from '../../tasks/catalog.ts';
@@ -14,7 +13,7 @@ import { failure, json, type Exchange, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../../io/documents/go-json.ts';
 import type { Query } from '../../io/network/query.ts';
 import type { Route } from '../router.ts';
-import { collectionRoutes, listPage, workOn, type Work } from './collection.ts';
+import { collectionRoutes, listPage, outputReply, workOn, type Work } from './collection.ts';
 import {
   taskField,
   taskFields,
@@ -101,7 +100,7 @@ function getTask(exchange: Exchange, id: string, api: TaskApi, runningReplay: Ru
   const slash = id.indexOf('/');
   if (slash > 0) {
     const output = api.view.runner.httpOutput(id.slice(0, slash), id.slice(slash + 1));
-    if (output !== undefined) return { kind: 'text', status: 200, text: queryResultJson(output) };
+    if (output !== undefined) return outputReply(output);
   }
   const task = api.catalog().tasks.get(id);
   if (task === undefined) return failure(404, 'no task exists');
@@ -121,7 +120,7 @@ function getTemplate(exchange: Exchange, id: string, api: TaskApi): PlainReply {
   return format.ok ? showTemplate(id, api, { ...defaults, scriptFormat: format.value }) : failure(400, format.error);
 }
 
-function listTasks(exchange: Exchange, api: TaskApi, healthOf: HealthOf): PlainReply | Promise<PlainReply> {
+function listTasks(exchange: Exchange, api: TaskApi, healthOf: HealthOf): PlainReply {
   const options = viewOptions(exchange.query);
   if (!options.ok) return failure(400, options.error);
   // A client that asks for `template-id` gets it even if it is empty, so it can tell that this member knows the field.
@@ -138,7 +137,7 @@ function listTasks(exchange: Exchange, api: TaskApi, healthOf: HealthOf): PlainR
   return listPage(exchange, 'tasks', [...usualTaskFields, 'template-id'], inOrder(api.catalog().tasks), valueOf, known);
 }
 
-function listTemplates(exchange: Exchange, api: TaskApi): PlainReply | Promise<PlainReply> {
+function listTemplates(exchange: Exchange, api: TaskApi): PlainReply {
   const format = scriptFormat(exchange.query);
   if (!format.ok) return failure(400, format.error);
   const options = { ...defaults, scriptFormat: format.value };

@@ -10,13 +10,25 @@ import { byteOrder } from '../../base/go/byte-order.ts';
 import { formatGoDuration } from '../../base/time/duration.ts';
 import { compileGlob } from '../../base/go/glob.ts';
 import { err, ok, type Result } from '../../base/errors/result.ts';
+import type { Steps } from '../../base/cores/steps.ts';
+import { LazyList } from '../../base/values/lazy-list.ts';
 import { formatRfc3339 } from '../../base/time/rfc3339.ts';
 import type { JsonValue } from '../../base/cores/store.ts';
 import { isWireObject } from '../../base/values/wire-value.ts';
 import { createTopicHandler, replaceTopicHandler, type TopicHandlers } from '../../services/handlers/topic-handlers.ts';
+import { inTurnsUnless } from '../../io/clock/in-turns.ts';
 import type { GoJson } from '../../io/documents/go-json.ts';
 import { applyJsonPatch } from '../../io/documents/json-patch.ts';
-import { failure, json, noContent, personOf, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import {
+  clientHasLeft,
+  failure,
+  json,
+  noContent,
+  personOf,
+  replyOf,
+  type Exchange,
+  type PlainReply,
+} from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 import { linkedName, readTopicPath, type TopicPath } from '../topic-paths.ts';
@@ -35,7 +47,7 @@ export interface TopicApi extends TopicHandlers {
   readonly topics: {
     list(filter: { readonly pattern: string; readonly minLevel: Level }): Result<readonly TopicSummary[], string>;
     get(topic: string): TopicSummary | undefined;
-    events(topic: string, minLevel: Level): readonly (ShownState & { readonly id: string })[] | undefined;
+    eventsInSteps(topic: string, minLevel: Level): Steps<readonly (ShownState & { readonly id: string })[] | undefined>;
     event(topic: string, event: string): ShownState | undefined;
     clear(topic: string, event: string, person: Person, reason?: string): Promise<void>;
     delete(topic: string): void;
@@ -70,12 +82,12 @@ function listTopics(exchange: Exchange, api: TopicApi): PlainReply {
   if (!minLevel.ok) return failure(400, minLevel.error);
   const topics = api.topics.list({ pattern: exchange.query.get('pattern'), minLevel: minLevel.value });
   if (!topics.ok) return failure(400, `invalid pattern: ${topics.error}`);
-  return json({ link: selfLink(exchange.uri), topics: topics.value.map(topicJson) } satisfies Linked<
-    Sent<typeof topicList>
+  return json({ link: selfLink(exchange.uri), topics: LazyList.of(topics.value, topicJson) } satisfies Linked<
+    SentFields<typeof topicList>
   >);
 }
 
-function get(exchange: Exchange, path: TopicPath, api: TopicApi): PlainReply {
+function get(exchange: Exchange, path: TopicPath, api: TopicApi): PlainReply | Promise<PlainReply> {
   const { topic, part, id } = path;
   switch (part) {
     case 'topic': {
@@ -88,7 +100,7 @@ function get(exchange: Exchange, path: TopicPath, api: TopicApi): PlainReply {
       const state = api.topics.event(topic, id);
       return state === undefined
         ? failure(404, `unknown event ${JSON.stringify(id)} in topic ${JSON.stringify(topic)}`)
-        : json(eventJson(topic, id, state));
+        : json(eventJson(eventsHref(topic), id, state));
     }
     case 'handlers':
       return listHandlers(exchange, topic, api);
@@ -99,15 +111,18 @@ function get(exchange: Exchange, path: TopicPath, api: TopicApi): PlainReply {
   }
 }
 
-function listEvents(exchange: Exchange, topic: string, api: TopicApi): PlainReply {
+async function listEvents(exchange: Exchange, topic: string, api: TopicApi): Promise<PlainReply> {
   const minLevel = levelParameter(exchange.query.get('min-level'));
   if (!minLevel.ok) return failure(400, minLevel.error);
-  const events = api.topics.events(topic, minLevel.value);
+  const events = await inTurnsUnless(exchange.hasLeft, api.topics.eventsInSteps(topic, minLevel.value));
+  if (events === null) return clientHasLeft;
   // Status 500, as in 1.5.4.
   if (events === undefined) return failure(500, `failed to get topic events: unknown topic ${JSON.stringify(topic)}`);
-  const link = selfLink(`${hrefOf(topic)}/events`);
-  const list: Sent<typeof eventList> = { events: events.map((event) => eventJson(topic, event.id, event)) };
-  return json({ link, topic, ...list });
+  const href = eventsHref(topic);
+  const list = { events: LazyList.of(events, (event) => eventJson(href, event.id, event)) } satisfies SentFields<
+    typeof eventList
+  >;
+  return json({ link: selfLink(href), topic, ...list });
 }
 
 function listHandlers(exchange: Exchange, topic: string, api: TopicApi): PlainReply {
@@ -115,7 +130,7 @@ function listHandlers(exchange: Exchange, topic: string, api: TopicApi): PlainRe
   if (!pattern.ok) return failure(400, `invalid pattern: ${pattern.error}`);
   const specs = api.handlers.list(topic).filter((spec) => pattern.value(spec.id));
   specs.sort((a, b) => byteOrder(a.id, b.id));
-  const list = { handlers: specs.map(handlerJson) } satisfies SentFields<typeof handlerList>;
+  const list = { handlers: LazyList.of(specs, handlerJson) } satisfies SentFields<typeof handlerList>;
   return json({ link: selfLink(exchange.uri), topic, ...list });
 }
 
@@ -179,6 +194,10 @@ function hrefOf(topic: string): string {
   return `${topicsPath}/${linkedName(topic, 'topic')}`;
 }
 
+function eventsHref(topic: string): string {
+  return `${hrefOf(topic)}/events`;
+}
+
 function topicJson(
   topic: TopicSummary,
 ): Linked<Sent<typeof topicBody>> & Record<'events-link' | 'handlers-link', GoJson> {
@@ -194,12 +213,12 @@ function topicJson(
 }
 
 function eventJson(
-  topic: string,
+  listHref: string,
   id: string,
   state: ShownState,
 ): Linked<Sent<typeof eventBody>> & { state: { details: string } } {
   return {
-    link: selfLink(`${hrefOf(topic)}/events/${linkedName(id, 'event')}`),
+    link: selfLink(`${listHref}/${linkedName(id, 'event')}`),
     id,
     state: {
       message: state.message,

@@ -18,19 +18,15 @@ export async function inTurns<Value>(steps: Iterator<unknown, Value>): Promise<V
   const giveWay = turnTaker();
   for (let step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
-    await giveWay();
-  }
-}
-
-export async function mapInTurns<Item, Value>(
-  items: readonly Item[],
-  valueOf: (item: Item, index: number) => Value,
-): Promise<readonly Value[]> {
-  const [values, giveWay] = [new Array<Value>(), turnTaker()];
-  for (const [index, item] of items.entries()) {
-    values.push(valueOf(item, index));
     const waiting = giveWay();
     if (waiting !== undefined) await waiting;
   }
-  return values;
+}
+
+/** Like `inTurns`, for work that nobody may wait for any more. Null if it has been given up. */
+export function inTurnsUnless<Value>(
+  isUnwanted: () => boolean,
+  steps: Iterator<unknown, Value>,
+): Promise<Value | null> {
+  return inTurns<Value | null>({ next: () => (isUnwanted() ? { done: true, value: null } : steps.next()) });
 }

@@ -115,18 +115,24 @@ function counter(name: string, from: Metric['from'], help: string): Metric {
   return { name: `kapacitor_${name}_total`, type: 'counter', help, from };
 }
 
-export function metricsText(statistics: readonly Statistic[]): string {
-  const byName = grouped(statistics, ({ name }) => name);
-  let text = '';
-  for (const { name, type, help, from } of metrics) {
-    const [statistic, key, divisor = 1] = from;
-    const samples = (byName.get(statistic) ?? []).flatMap((one) => {
-      const value = one.values[key];
-      return value === undefined ? [] : [`${name}${labelsText(one.tags)} ${value / divisor}\n`];
-    });
-    if (samples.length > 0) text += `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${samples.join('')}`;
+/** The text, piece by piece. All statistics must be read first, and each of them yields an empty piece. */
+export function* metricsPieces(statistics: Iterable<Statistic>): Generator<string> {
+  const sampled = metrics.map((metric) => ({ metric, samples: new Array<string>() }));
+  const byStatistic = grouped(sampled, ({ metric }) => metric.from[0]);
+  for (const { name, tags, values } of statistics) {
+    for (const { metric, samples } of byStatistic.get(name) ?? []) {
+      const [, key, divisor = 1] = metric.from;
+      const value = values[key];
+      if (value !== undefined) samples.push(`${metric.name}${labelsText(tags)} ${value / divisor}\n`);
+    }
+    yield '';
   }
-  return text;
+
+  for (const { metric, samples } of sampled) {
+    const { name, type, help } = metric;
+    if (samples.length > 0) yield `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n`;
+    yield* samples;
+  }
 }
 
 function labelsText(tags: Statistic['tags']): string {

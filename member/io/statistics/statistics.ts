@@ -51,20 +51,21 @@ export interface StatisticsSource {
 /** Whether some task or recording reads the statistics with this name. The others need only be counted. */
 export type IsWanted = (name: string) => boolean;
 
-/** Names, tags and values are the same as in 1.5.4. */
-export function statisticsOf(source: StatisticsSource, isWanted: IsWanted = () => true): readonly Statistic[] {
+/** Names, tags and values are the same as in 1.5.4. Each task's are read together, when the caller gets to them. */
+export function* statisticsOf(source: StatisticsSource, isWanted: IsWanted = () => true): Iterable<Statistic> {
   const { runner } = source;
-  const statistics: Statistic[] = runner.ingress().map(({ db, rp, measurement, points }) => ({
-    name: 'ingress',
-    tags: { task_master: 'main', database: db, retention_policy: rp, measurement },
-    values: { points_received: points },
-  }));
+  for (const { db, rp, measurement, points } of runner.ingress())
+    yield {
+      name: 'ingress',
+      tags: { task_master: 'main', database: db, retention_policy: rp, measurement },
+      values: { points_received: points },
+    };
   for (const { way, points } of source.arrivals()) {
-    statistics.push({
+    yield {
       name: 'edges',
       tags: { task: 'task_master:main', parent: way, child: 'stream', type: 'stream' },
       values: { collected: points, emitted: points },
-    });
+    };
   }
   const areTasksWanted = isWanted('nodes') || isWanted('edges');
   const unread = { nodes: 0, edges: 0 };
@@ -80,27 +81,25 @@ export function statisticsOf(source: StatisticsSource, isWanted: IsWanted = () =
     const type = source.taskOf(id)?.type ?? 'stream';
     if (stats === undefined) continue;
     for (const node of stats.nodes) {
-      statistics.push({
+      yield {
         name: 'nodes',
         tags: { task: id, node: node.name, type, kind: node.kind },
         values: node.values,
-      });
+      };
     }
     for (const edge of edgesOf(stats)) {
-      statistics.push({
+      yield {
         name: 'edges',
         tags: { task: id, parent: edge.parent, child: edge.child, type: edge.type },
         values: { collected: edge.collected, emitted: edge.emitted },
-      });
+      };
     }
   }
-  for (const [name, count] of Object.entries(unread))
-    if (count > 0) statistics.push({ name, tags: {}, values: {}, count });
+  for (const [name, count] of Object.entries(unread)) if (count > 0) yield { name, tags: {}, values: {}, count };
   for (const topic of source.topics()) {
-    statistics.push({ name: 'topics', tags: { id: topic.id }, values: { collected: topic.collected } });
+    yield { name: 'topics', tags: { id: topic.id }, values: { collected: topic.collected } };
   }
-  statistics.push({ name: 'load', tags: {}, values: { errors: source.loadErrors() } });
-  return statistics;
+  yield { name: 'load', tags: {}, values: { errors: source.loadErrors() } };
 }
 
 /**

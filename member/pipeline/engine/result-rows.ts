@@ -1,10 +1,10 @@
 /**
  * Converts points and batches to InfluxQL result rows. Integers are bigints, so that they can't be mistaken for floats.
  */
+import { present } from '../../base/errors/assert.ts';
 import { byteOrder } from '../../base/go/byte-order.ts';
 import type { ResultRow, ResultValue } from '../../influx/result.ts';
 import type { Batch } from './batch.ts';
-import { forEachPoint } from './batch.ts';
 import { isPresent, tagsAt, timeNsAt } from './rows.ts';
 import type { Rows } from './rows.ts';
 
@@ -40,19 +40,31 @@ export function pointRow(rows: KeptRows, row: number): ResultRow {
 
 /** The columns are the first point's fields, plus any of its tags that are not batch-level tags. */
 export function batchRow(batch: Batch): ResultRow {
+  const [whole] = batchRowParts(batch, Number.POSITIVE_INFINITY);
+  return present(whole, 'a part');
+}
+
+/** The same in at least one part. Each has about `cells` values. */
+export function* batchRowParts(batch: Batch, cells: number): Generator<ResultRow> {
   const { name, tags } = batch.header;
-  const values: ResultValue[][] = [];
-  let names: readonly string[] = [];
-  forEachPoint(batch, (rows, row, index) => {
-    const pointTags = tagsAt(rows, row);
-    if (index === 0) {
-      const own = pointTags.keys.filter((key) => !tags.keys.includes(key));
-      names = [...fieldNames(rows, row), ...own].sort(byteOrder);
+  let values: ResultValue[][] = [];
+  let names: readonly string[] | undefined;
+  const part = (): ResultRow => ({ name, tags: tags.toRecord(), columns: names ? ['time', ...names] : [], values });
+
+  for (const { rows, selected, count } of batch.parts()) {
+    for (let i = 0; i < count; i++) {
+      const row = selected[i] ?? 0;
+      const pointTags = tagsAt(rows, row);
+      names ??= [...fieldNames(rows, row), ...pointTags.keys.filter((key) => !tags.keys.includes(key))].sort(byteOrder);
+      if (values.length * (1 + names.length) >= cells) {
+        yield part();
+        values = [];
+      }
+      values.push([
+        { timeNs: timeNsAt(rows, row) },
+        ...names.map((column) => valueAt(rows, row, column) ?? pointTags.get(column) ?? null),
+      ]);
     }
-    values.push([
-      { timeNs: timeNsAt(rows, row) },
-      ...names.map((column) => valueAt(rows, row, column) ?? pointTags.get(column) ?? null),
-    ]);
-  });
-  return { name, tags: tags.toRecord(), columns: values.length === 0 ? [] : ['time', ...names], values };
+  }
+  yield part();
 }

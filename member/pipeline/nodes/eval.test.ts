@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { postedRows } from '../testing/random-series.ts';
 import { RunningScript } from '../testing/run-script.ts';
+import { wholeOutput } from '../testing/whole-output.ts';
 
 function outcome(nodes: string, line: string) {
   const script = new RunningScript(`stream|from().measurement('m')${nodes}|httpOut('kept')`);
   script.write(line);
-  const series = script.run.httpOutput('kept')?.series ?? [];
+  const series = wholeOutput(script.run, 'kept')?.series ?? [];
   return {
     kept: series.map((row) => ({ columns: row?.columns, values: row?.values.map((value) => value.slice(1)) })),
     errors: script.run.stats().nodes.find(({ name }) => name === 'eval2')?.values.errors,

@@ -1,5 +1,5 @@
 import { ok } from '../../base/errors/result.ts';
-import type { QueryResult, ResultRow } from '../../influx/result.ts';
+import type { LongResult, SeriesParts } from '../../influx/long-result.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { PartBatch } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
@@ -8,7 +8,7 @@ import { GroupStates } from '../engine/group-states.ts';
 import type { Group } from '../engine/groups.ts';
 import { LatestPoints } from '../engine/latest-points.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
-import { batchRow, pointRow } from '../engine/result-rows.ts';
+import { batchRowParts, pointRow } from '../engine/result-rows.ts';
 import { batchBytes, type TagTables } from '../engine/retained-bytes.ts';
 import { isUngrouped } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
@@ -41,6 +41,8 @@ class HttpOutNode extends PipelineNode {
   }
 }
 
+const cellsPerPart = 2_000;
+
 export class HttpOutMachine extends GroupMachine<HttpOutNode> {
   readonly endpoint = this.node.endpoint;
   /** Each group's latest point. Used when the input is a stream. */
@@ -53,13 +55,22 @@ export class HttpOutMachine extends GroupMachine<HttpOutNode> {
   private readonly places: number[] = [];
   private lastPlace = 0;
 
-  result(): QueryResult {
+  /** The groups that exist now. Each is read when the caller gets to it, and is left out if it has been deleted by then. */
+  result(): LongResult {
     // Before the first group arrives, the result is null. It is an empty list only after all groups have been deleted.
-    if (this.lastPlace === 0) return { series: null };
+    if (this.lastPlace === 0) return { series: null, count: 0 };
     const placeOf = (group: number): number => this.places[group] ?? 0;
     const shown = [...this.places.keys()].filter((group) => placeOf(group) > 0);
-    const series = shown.sort((a, b) => placeOf(a) - placeOf(b)).map((group) => this.latestOf(group));
-    return { series };
+    shown.sort((a, b) => placeOf(a) - placeOf(b));
+    return { series: this.seriesOf(shown, this.lastPlace), count: shown.length };
+  }
+
+  private *seriesOf(groups: readonly number[], lastPlace: number): Iterable<SeriesParts | null> {
+    for (const group of groups) {
+      const place = this.places[group] ?? 0;
+      // A later place means that the number stands for another group now.
+      if (place > 0 && place <= lastPlace) yield this.latestOf(group);
+    }
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
@@ -101,11 +112,11 @@ export class HttpOutMachine extends GroupMachine<HttpOutNode> {
   }
 
   /** Returns a group's latest result row, or null if the group has received only a barrier. */
-  private latestOf(group: number): ResultRow | null {
+  private latestOf(group: number): SeriesParts | null {
     const point = this.points.at(group);
-    if (point !== undefined) return pointRow(point.rows, point.row);
+    if (point !== undefined) return [pointRow(point.rows, point.row)];
     const batch = this.batches.get(group);
-    return batch === undefined ? null : batchRow(batch);
+    return batch === undefined ? null : batchRowParts(batch, cellsPerPart);
   }
 
   private show(group: number): void {

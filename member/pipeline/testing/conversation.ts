@@ -23,6 +23,7 @@ import type { LogValue } from '../environment.ts';
 import { definePipeline } from '../define.ts';
 import type { PipelineRun } from '../run.ts';
 import { FakeWorld } from './fake-world.ts';
+import { wholeOutput } from './whole-output.ts';
 
 export interface Exchange {
   /** The example's leading `# …` comment lines. Empty if there are none. */
@@ -91,7 +92,7 @@ class Talk {
       case 'counts':
         return this.counts();
       case 'kept':
-        return resultLines(this.run?.httpOutput(argument));
+        return resultLines(wholeOutput(this.run, argument));
       case 'dot':
         return (this.run?.dot('labels') ?? '')
           .split('\n')

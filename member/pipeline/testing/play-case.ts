@@ -6,6 +6,7 @@ import { definePipeline } from '../define.ts';
 import type { Dbrp } from '../task-types.ts';
 import type { PipelineRun } from '../run.ts';
 import { FakeWorld } from './fake-world.ts';
+import { wholeOutput } from './whole-output.ts';
 
 export interface CaseSpec {
   readonly dbrps?: readonly Dbrp[];
@@ -123,7 +124,7 @@ function withoutClock({ dot: _dot, posts, ...recording }: Recording): Recording 
 function leftBehind(run: PipelineRun, spec: CaseSpec): Record<string, unknown> {
   const error = run.error();
   const nodes = error === null ? run.stats().nodes : [];
-  const outputs = Object.fromEntries((spec.httpOut ?? []).map((name) => [name, queryJson(run.httpOutput(name))]));
+  const outputs = Object.fromEntries((spec.httpOut ?? []).map((name) => [name, queryJson(wholeOutput(run, name))]));
   return {
     ...(spec.httpOut === undefined ? {} : { httpOut: outputs }),
     ...(error === null ? { dot: dotShape(run.dot('attributes')) } : { taskError: error }),

@@ -10,7 +10,7 @@ import type { Level } from '../../alerts/model/publication.ts';
 import type { AlertsState } from '../../alerts/state.ts';
 import { isAbandoned } from '../../alerts/step/owners.ts';
 import { isOnlyMemory } from '../../alerts/topics/inline-topics.ts';
-import { grouped } from '../../base/values/grouped.ts';
+import type { Steps } from '../../base/cores/steps.ts';
 import { shownTopic, taskOfTopic } from '../../base/rules/script-topic.ts';
 
 /** The topics that a name stands for. A script topic's whole name stands for none, or it would confirm a guess. */
@@ -35,12 +35,18 @@ export function isListed(state: AlertsState, topic: string): boolean {
 }
 
 /** Of the entries with one key, keeps the first with the highest level. */
-export function worstOfEach<One extends { readonly level: Level }>(
+export function* worstOfEach<One extends { readonly level: Level }>(
   all: readonly One[],
   keyOf: (one: One) => string,
-): One[] {
-  const worse = (a: One, b: One): One => (levelRank(b.level) > levelRank(a.level) ? b : a);
-  return Array.from(grouped(all, keyOf).values(), (alike) => alike.reduce(worse));
+): Steps<One[]> {
+  const worst = new Map<string, One>();
+  for (const one of all) {
+    const key = keyOf(one);
+    const known = worst.get(key);
+    if (known === undefined || levelRank(one.level) > levelRank(known.level)) worst.set(key, one);
+    yield;
+  }
+  return [...worst.values()];
 }
 
 /** The handlers in scripts that this member shares, each under the topic that people see. */

@@ -5,7 +5,7 @@
 import { errorText } from '../../base/errors/error-text.ts';
 import { err, ok, type Result } from '../../base/errors/result.ts';
 import { inlineTopicName } from '../../base/rules/script-topic.ts';
-import type { QueryResult } from '../../influx/result.ts';
+import type { LongResult } from '../../influx/long-result.ts';
 import { badRequest, notFound, serverError, type ApiError } from '../../tasks/api-error.ts';
 import { pointsByTime } from '../../tasks/recordings/points-by-time.ts';
 import {
@@ -60,7 +60,7 @@ export class ReplayService {
   }
 
   /** The output of an `httpOut` node while the replay runs. */
-  output(id: string, name: string): QueryResult | undefined {
+  output(id: string, name: string): LongResult | undefined {
     const run = this.runs.get(id);
     return run?.runner.httpOutput(run.task.id, name);
   }

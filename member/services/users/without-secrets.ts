@@ -5,12 +5,14 @@
  */
 import { hiddenText } from '../../api/hidden.ts';
 import { errorParts } from '../../base/errors/error-words.ts';
+import { LazyList } from '../../base/values/lazy-list.ts';
 import { isObject } from '../../base/values/shape.ts';
 import type { GoJson } from '../../io/documents/go-json.ts';
 import { optionDigests, scriptDigests, varDigests } from './as-digests.ts';
 
 /** With `showsDigests`, scripts, vars and options keep their form, so that a plan can compare them. */
 export function withoutSecrets(value: unknown, showsDigests = false): GoJson {
+  if (value instanceof LazyList) return value.map((one) => withoutSecrets(one, showsDigests));
   if (Array.isArray(value)) return value.map((one) => withoutSecrets(one, showsDigests));
   // Every answer consists of values that can be written as JSON.
   if (!isObject(value)) return value as GoJson;

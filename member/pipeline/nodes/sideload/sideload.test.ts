@@ -4,6 +4,7 @@ import { FakeWorld } from '../../testing/fake-world.ts';
 import { RunningScript } from '../../testing/run-script.ts';
 import { converted } from './convert.ts';
 import { cleanPath, lookUp } from './lookup.ts';
+import { wholeOutput } from '../../testing/whole-output.ts';
 
 const files = (content: Readonly<Record<string, Readonly<Record<string, SideloadValue>>>>) =>
   new Map(Object.entries(content).map(([path, values]) => [path, new Map(Object.entries(values))]));
@@ -48,7 +49,7 @@ test('fields and tags come from the first file that has the key; a changed group
     row({ host: 'a', owner: 'Ann' }, ['1970-01-01T00:00:00.000000001Z', 90, 0.5, 1]),
     row({ host: 'b', owner: 'nobody' }, ['1970-01-01T00:00:00.000000002Z', 10, 0.5, 2]),
   ]);
-  expect(running.run.httpOutput('x')?.series?.map((series) => series?.tags)).toEqual([
+  expect(wholeOutput(running.run, 'x')?.series?.map((series) => series?.tags)).toEqual([
     { host: 'a', owner: 'Ann' },
     { host: 'b', owner: 'nobody' },
   ]);

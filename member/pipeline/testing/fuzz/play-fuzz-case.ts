@@ -15,6 +15,7 @@ import type { FuzzCase } from './fuzz-case.ts';
 import type { BatchData, Step } from './fuzz-data.ts';
 import { infosOf } from './fuzz-function.ts';
 import { scriptText } from './fuzz-script.ts';
+import { wholeOutput } from '../whole-output.ts';
 
 export type FuzzOutcome = 'refused' | 'not started' | 'ended' | 'ran';
 
@@ -270,7 +271,7 @@ class Player {
     }
     this.run.dot('attributes');
     this.run.dot('labels');
-    for (const name of this.run.httpOutputNames()) this.note(this.run.httpOutput(name));
+    for (const name of this.run.httpOutputNames()) this.note(wholeOutput(this.run, name));
     assert(this.run.backlog() >= 0, 'the backlog must not be negative');
     this.note(stats.nodes.map(({ name, values }) => ({ name, ...values, avg_exec_time_ns: 0 })));
     this.note(stats.edges);
