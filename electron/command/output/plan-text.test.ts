@@ -17,7 +17,8 @@ test('shows a diff for each version that members have', () => {
     { members: ['a'], before: 'one\ntwo\n', after: 'one\n2\n' },
     { members: ['b'], before: '', after: 'one\n2\n' },
   ];
-  expect(planText(plan({ diffs }), false)).toBe(`Members: a, b
+  expect(planText(plan({ diffs }), false)).toBe(`Plan: 0 to add, 1 to change, 0 to delete.
+Members: a, b
 
 changed task cpu_high
   On a:
@@ -49,8 +50,8 @@ test('sums up the trials that were skipped, with their cause and remedy', () => 
   expect(
     planText({ ...plan({}), changes }, false)
       .split('\n')
-      .slice(-2),
-  ).toEqual([line, summary]);
+      .slice(0, 2),
+  ).toEqual([summary, line]);
   expect(planText({ ...plan({}), changes }, true).split('\n\n', 2)).toEqual([`## ${summary}`, line]);
 });
 
@@ -82,7 +83,9 @@ test('prints the evidence for changed and unchanged tasks, and its totals', () =
     { ...change, id: 'old', checks: [{ result: 'note', text: 'Not shown: it sleeps.', isShown: false }] },
   ];
 
-  expect(planText({ ...plan({ diffs: [], checks }), unchanged }, false)).toBe(`Members: a, b
+  expect(planText({ ...plan({ diffs: [], checks }), unchanged }, false)).toBe(`Plan: 0 to add, 1 to change, 0 to delete.
+Alerts: 1 shown to work, 1 not shown.
+Members: a, b
 
 changed task cpu_high
   Shown: it fires.
@@ -90,7 +93,6 @@ changed task cpu_high
 unchanged task old
   Not shown: it sleeps.
 
-Alerts: 1 shown to work, 1 not shown.
 Plan: 0 to add, 1 to change, 0 to delete.`);
 });
 
@@ -101,4 +103,64 @@ test.each([false, true])('a tag with a line break writes no line of its own; as 
   const printed = planText({ ...plan({ diffs: [], checks }), remarks: [text], left: [text] }, isMarkdown);
 
   expect(printed.match(/host=a No changes/g)).toHaveLength(4);
+});
+
+test('puts the findings first, and folds what repeats without losing any of it', () => {
+  const script = (limit) => `a\nb\nc\nd\nlimit ${limit}\ne\nf\ng\n`;
+  const note = { result: 'note', text: 'It was not tried.' };
+  const made = (id, state, before, after, part = {}) => ({
+    ...change,
+    id,
+    state,
+    checks: [note],
+    diffs: [{ members: ['a'], before, after }],
+    ...part,
+  });
+  const changes = [
+    made('n1', 'new', '', script(1)),
+    made('n2', 'new', '', script(2), { checks: [note, { result: 'note', isWarning: true, text: 'It pages often.' }] }),
+    made('c1', 'changed', 'x', 'y'),
+    made('c2', 'changed', 'x', 'y'),
+    made('c3', 'changed', 'x', 'z', { checks: [{ result: 'error', text: 'No such field.' }] }),
+    made('r1', 'removed', 'x', '', { checks: [], risk: 'deletes' }),
+  ];
+
+  expect(planText({ ...plan({}), changes }, false))
+    .toBe(`Plan: 2 to add, 3 to change, 1 to delete. 1 blocked, so nothing can be applied.
+Members: a, b
+
+changed task c3 (blocked)
+  Error: No such field.
+
+removed task r1 (will be deleted)
+
+new task n2
+  Warning: It pages often.
+
+new task n1, new task n2, changed task c1, changed task c2
+  Note: It was not tried.
+
+new task n1
+  Missing on a:
+${script(1).replaceAll(/^(?=.)/gm, '    +')}
+new task n2
+  Missing on a, and like task n1 except for:
+    -limit 1
+    +limit 2
+
+changed task c1, changed task c2
+  On a:
+    -x
+    +y
+
+changed task c3 (blocked)
+  On a:
+    -x
+    +z
+
+removed task r1 (will be deleted)
+  On a:
+    -x
+
+Plan: 2 to add, 3 to change, 1 to delete. 1 blocked, so nothing can be applied.`);
 });

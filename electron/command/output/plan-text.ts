@@ -1,6 +1,7 @@
 /** Writes a plan for a terminal, or as Markdown for a pull request. It has no secrets. Has no side effects. */
 import { structuredPatch } from 'diff';
 import { onOneLine } from '../../../member/base/commands/terminal-text.ts';
+import { grouped } from '../../../member/base/values/grouped.ts';
 import {
   canRollOut,
   changeName,
@@ -11,6 +12,7 @@ import {
   type ShownName,
 } from '../../contract/connections.ts';
 import { escapeMarkdown, fenced, fitsSummary, withinSummary } from './markdown.ts';
+import { Models, sharedFindings } from './plan-folding.ts';
 
 /** A plan as the user sees it, and as `--json` prints it. */
 export interface ShownPlan {
@@ -58,7 +60,9 @@ const markdown: Style = {
   diff: (members, lines) => `\n${escapeMarkdown(members)}\n\n${fenced('diff', lines.join('\n'))}`,
 };
 
-/** Formats a plan. Markdown that is too long for GitHub loses its diffs, and lists the worst changes first. */
+/**
+ * Formats a plan: the summary, the findings, and then the diffs. Markdown that is too long for GitHub loses its diffs, and lists the worst changes first.
+ */
 export function planText(plan: ShownPlan, isMarkdown: boolean): string {
   const whole = formatPlan(plan, isMarkdown);
   if (!isMarkdown || fitsSummary(whole)) return whole;
@@ -84,36 +88,85 @@ function formatPlan(plan: ShownPlan, isMarkdown: boolean): string {
   ];
   const extras = plan.extras.map((extra) => extraText(extra, plan));
   const { unchanged = [] } = plan;
+  const checked = [...plan.changes, ...unchanged];
+  const summary = summaryLine(plan);
+  const totals = [...untriedLines(checked), ...evidenceTotals(checked)];
+  const sections = [
+    ...findingSections(checked, style),
+    ...listSection('Only in the cluster, and left as it is:', extras, style),
+    ...listSection("This login can't compare secrets:", plan.uncompared, style),
+    ...listSection('Left to do:', plan.left, style),
+    ...diffSections(plan, style),
+  ];
   const body = [
-    ...introduction.map(style.line),
-    ...plan.changes.flatMap((change) => changeLines(change, plan, style)),
-    ...unchanged.flatMap((task) => listLines(`unchanged ${changeName(task)}`, findingLines(task), style)),
-    ...listLines('Only in the cluster, and left as it is:', extras, style),
-    ...listLines("This login can't compare secrets:", plan.uncompared, style),
-    ...listLines('Left to do:', plan.left, style),
+    ...[...totals, ...introduction].map(style.line),
+    ...sections.flatMap(({ heading, lines }, at) =>
+      heading === sections[at - 1]?.heading ? lines : [style.heading(heading), ...lines],
+    ),
   ];
 
-  // A pull request is read from the top, and a terminal from the bottom.
-  const summary = summaryLine(plan);
-  const checked = [...plan.changes, ...unchanged];
-  const totals = [...untriedLines(checked), ...evidenceTotals(checked)];
-  if (isMarkdown) return [`## ${summary}\n`, ...totals.map(style.line), ...body].join('\n');
-  return [...body, '', ...totals.map(style.line), summary].join('\n');
+  if (isMarkdown) return [`## ${summary}\n`, ...body].join('\n');
+  // A terminal shows the end, and the question whether to apply comes next.
+  return [...(sections.length === 0 ? [] : [summary]), ...body, '', summary].join('\n');
 }
 
-function listLines(heading: string, items: readonly string[], style: Style): readonly string[] {
-  return items.length === 0 ? [] : [style.heading(heading), ...items.map(style.item)];
+interface Section {
+  readonly heading: string;
+  readonly lines: readonly string[];
 }
 
-function changeLines(change: ShownChange, plan: ShownPlan, style: Style): readonly string[] {
-  const title = `${change.state} ${changeName(change)}${riskNote(change)}`;
-  const findings = findingLines(change);
-  const diffs = change.diffs.map(({ members, before, after }) => {
-    const preposition = before === '' ? 'Missing on' : 'On';
-    return style.diff(`${preposition} ${membersText(members, plan)}:`, diffLines(change, before, after));
+function listSection(heading: string, items: readonly string[], style: Style): readonly Section[] {
+  return items.length === 0 ? [] : [{ heading, lines: items.map(style.item) }];
+}
+
+function titleOf(one: ShownChange | CheckedName): string {
+  return 'diffs' in one ? `${one.state} ${changeName(one)}${riskNote(one)}` : `unchanged ${changeName(one)}`;
+}
+
+/** The worst come first. A change that is risky or blocked is listed even if it has no finding. */
+function findingSections(checked: readonly (ShownChange | CheckedName)[], style: Style): readonly Section[] {
+  const isRisky = (one: ShownChange | CheckedName): boolean => 'diffs' in one && riskNote(one) !== '';
+  const silent = checked.filter((one) => isRisky(one) && findingLines(one).length === 0);
+  const groups = [...sharedFindings(checked, findingLines), ...silent.map((one) => ({ owners: [one], findings: [] }))];
+
+  const ranked = groups.map(({ owners, findings }) => {
+    const has = (label: string): boolean => findings.some((finding) => finding.startsWith(label));
+    const rank = [has('Error: '), owners.every(isRisky), has('Warning: '), owners.some(isRisky), true].indexOf(true);
+    return { rank, heading: owners.map(titleOf).join(', '), lines: findings.map(style.item) };
   });
+  return ranked.sort((a, b) => a.rank - b.rank);
+}
 
-  return [style.heading(title), ...findings.map(style.item), ...diffs];
+/** Changes with the same diffs share a section. */
+function diffSections(plan: ShownPlan, style: Style): readonly Section[] {
+  const shown = plan.changes
+    .filter((change) => change.diffs.length > 0 || (findingLines(change).length === 0 && riskNote(change) === ''))
+    .map((change) => {
+      const diffs = change.diffs.map(({ members, before, after }) => {
+        const place = `${before === '' ? 'Missing on' : 'On'} ${membersText(members, plan)}`;
+        return { place, before, after, lines: diffLines(change, before, after) };
+      });
+      return { change, diffs };
+    });
+  const alike = grouped(shown, ({ diffs }) => JSON.stringify(diffs.map(({ place, lines }) => [place, lines])));
+
+  const models = new Models();
+  return Array.from(alike.values(), (all) => ({
+    heading: all.map(({ change }) => titleOf(change)).join(', '),
+    lines: all.slice(0, 1).flatMap(({ change, diffs }) =>
+      diffs.map(({ place, before, after, lines }) => {
+        // Only a text that is added or deleted is shown whole.
+        const text = before === '' || after === '' ? before + after : undefined;
+        const model = text === undefined ? undefined : models.closestTo(text);
+        const rest = model && text !== undefined ? hunksOf(model.text, text, 0).flat() : lines;
+        if (model && 2 * rest.length < lines.length)
+          return style.diff(`${place}, and like ${model.name}${rest.length === 0 ? '.' : ' except for:'}`, rest);
+
+        if (text !== undefined && diffs.length === 1) models.add({ name: changeName(change), text });
+        return style.diff(`${place}:`, lines);
+      }),
+    ),
+  }));
 }
 
 function extraText(extra: ShownPlan['extras'][number], plan: ShownPlan): string {
@@ -171,10 +224,15 @@ function diffLines({ kind }: ShownChange, before: string, after: string): readon
   if (before === after && kind === 'task') return ["  Only a secret, or a var's type or description, differs."];
   if (before === after) return ['  Only a secret differs, or the text around it.'];
 
-  const withLineEnd = (text: string): string => (text === '' || text.endsWith('\n') ? text : `${text}\n`);
-  const { hunks } = structuredPatch('', '', withLineEnd(before), withLineEnd(after), '', '', { context: 2 });
+  const hunks = hunksOf(before, after, 2);
   if (hunks.length === 0) return ['  Only the last line break differs.'];
-  return hunks.flatMap(({ lines }, index) => (index === 0 ? lines : [' …', ...lines]));
+  return hunks.flatMap((lines, index) => (index === 0 ? lines : [' …', ...lines]));
+}
+
+function hunksOf(before: string, after: string, context: number): readonly (readonly string[])[] {
+  const withLineEnd = (text: string): string => (text === '' || text.endsWith('\n') ? text : `${text}\n`);
+  const { hunks } = structuredPatch('', '', withLineEnd(before), withLineEnd(after), '', '', { context });
+  return hunks.map(({ lines }) => lines);
 }
 
 function summaryLine({ changes, left, uncompared, caveats, leftOut = [] }: ShownPlan): string {
