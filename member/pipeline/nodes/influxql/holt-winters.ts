@@ -125,11 +125,11 @@ class Model {
     this.forecasted = new Float64Array(series.length + forecasts);
   }
 
-  *fit(): Generator<number, number[]> {
+  *fit(): Generator<number, Float64Array> {
     const work = valueWork * this.series.length;
     const start = this.startValues();
     let least = Number.POSITIVE_INFINITY;
-    let best: number[] | undefined;
+    let best: Float64Array | undefined;
     for (const alpha of guesses) {
       for (const beta of guesses) {
         for (const gamma of guesses) {
@@ -144,29 +144,34 @@ class Model {
         }
       }
     }
-    return best ?? start;
+    return best ?? new Float64Array(start);
   }
 
   /**
    * Computes the forecast. As in Kapacitor 1.5.4, this mutates `parameters`: it clamps them to their valid range and
-   * updates the seasonal values. The result is valid until the next call.
+   * updates the seasonal values. The result is valid until the next call, and only up to the last forecast.
    */
-  forecast(count: number, parameters: number[]): Float64Array {
+  forecast(count: number, parameters: Float64Array): Float64Array {
     for (let i = 0; i < 4; i++) parameters[i] = Math.min(1, Math.max(0, parameters[i] ?? 0));
-    const [alpha = 0, beta = 0, gamma = 0, phi = 0, firstLevel = 0, firstTrend = 0] = parameters;
+    const alpha = parameters[0] ?? 0;
+    const beta = parameters[1] ?? 0;
+    const gamma = parameters[2] ?? 0;
+    const phi = parameters[3] ?? 0;
     const { forecasted, powers, season: m } = this;
     const total = this.series.length + count;
     powers.begin(phi);
     let dampedPhi = phi;
     let value = this.series[0] ?? 0;
-    let level = firstLevel;
-    let trend = firstTrend;
-    let offset = m - 1;
+    let level = parameters[4] ?? 0;
+    let trend = parameters[5] ?? 0;
+    // As in InfluxDB 1.1, these places in the season move by two and by three at each step.
+    let pastPlace = 0;
+    let comingPlace = 1;
     let stepsWithoutLevel = 0;
     forecasted[0] = value;
     for (let t = 1; t < total; t++) {
-      const past = m === 0 ? 1 : (parameters[firstSeason + ((t - m + offset) % m)] ?? 0);
-      const coming = m === 0 ? 1 : (parameters[firstSeason + ((t - m + (t % m) + offset) % m)] ?? 0);
+      const past = m === 0 ? 1 : (parameters[firstSeason + pastPlace] ?? 0);
+      const coming = m === 0 ? 1 : (parameters[firstSeason + comingPlace] ?? 0);
       const nextLevel = alpha * (value / past) + (1 - alpha) * (level + phi * trend);
       const nextTrend = beta * (nextLevel - level) + (1 - beta) * phi * trend;
       const nextSeason = gamma * (value / (level + phi * trend)) + (1 - gamma) * past;
@@ -175,8 +180,11 @@ class Model {
       trend = nextTrend;
       dampedPhi += powers.at(t);
       if (m > 0) {
-        parameters[firstSeason + ((t + offset) % m)] = nextSeason;
-        offset++;
+        parameters[firstSeason + pastPlace] = nextSeason;
+        pastPlace += 2;
+        comingPlace += 3;
+        if (pastPlace >= m) pastPlace -= m;
+        while (comingPlace >= m) comingPlace -= m;
       }
       forecasted[t] = value;
       // Once the model's `level` is NaN, it stays NaN, and one season later every output is NaN too. Further steps
@@ -186,10 +194,10 @@ class Model {
         break;
       }
     }
-    return forecasted.subarray(0, total);
+    return forecasted;
   }
 
-  private squaredError(parameters: number[]): number {
+  private squaredError(parameters: Float64Array): number {
     const forecasted = this.forecast(0, parameters);
     let sum = 0;
     for (const i of this.known) {
