@@ -9,6 +9,7 @@ test('accepts a plain write with and without the base path', () => {
   expect(readLaneHead(bytes)).toEqual({
     queryText: 'db=d&rp=r',
     contentLength: 3,
+    isGzipped: false,
     bodyStart: bytes.length,
   });
   expect(readLaneHead(head('POST /kapacitor/v1/write?db=d HTTP/1.1', 'Host: h', 'Content-Length: 0'))).toMatchObject({
@@ -34,7 +35,7 @@ test.each<[string, readonly string[]]>([
   ['two hosts', [request, 'Host: a', 'Host: b', 'Content-Length: 1']],
   ['chunks', [request, 'Host: h', 'Transfer-Encoding: chunked']],
   ['chunks beside a length', [request, 'Host: h', 'Content-Length: 1', 'Transfer-Encoding: chunked']],
-  ['a packed body', [request, 'Host: h', 'Content-Length: 1', 'Content-Encoding: gzip']],
+  ['a body that is packed otherwise', [request, 'Host: h', 'Content-Length: 1', 'Content-Encoding: br']],
   ['an origin', [request, 'Host: h', 'Content-Length: 1', 'Origin: http://x']],
   ['credentials', [request, 'Host: h', 'Content-Length: 1', 'Authorization: Basic eDp5']],
   ['an end of the connection', [request, 'Host: h', 'Content-Length: 1', 'Connection: close']],

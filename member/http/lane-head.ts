@@ -8,6 +8,7 @@ export interface LaneHead {
   /** The part after the `?`, not decoded. */
   readonly queryText: string;
   readonly contentLength: number;
+  readonly isGzipped: boolean;
   /** The offset of the body's first byte. */
   readonly bodyStart: number;
 }
@@ -77,6 +78,7 @@ export function readLaneHead(bytes: Buffer): LaneHead | 'partial' | 'foreign' {
   const request = requestLine.exec(first);
   if (request === null) return 'foreign';
   let hasHost = false;
+  let isGzipped = false;
   let contentLength: number | undefined;
   for (const line of headers) {
     const header = headerLine.exec(line);
@@ -91,6 +93,10 @@ export function readLaneHead(bytes: Buffer): LaneHead | 'partial' | 'foreign' {
         if (contentLength !== undefined || !/^\d{1,9}$/.test(value)) return 'foreign';
         contentLength = Number(value);
         break;
+      case 'content-encoding':
+        if (isGzipped || value !== 'gzip') return 'foreign';
+        isGzipped = true;
+        break;
       case 'connection':
         if (value.toLowerCase() !== 'keep-alive') return 'foreign';
         break;
@@ -102,5 +108,5 @@ export function readLaneHead(bytes: Buffer): LaneHead | 'partial' | 'foreign' {
     }
   }
   if (!hasHost || contentLength === undefined) return 'foreign';
-  return { queryText: request[1] ?? '', contentLength, bodyStart: end + headEnd.length };
+  return { queryText: request[1] ?? '', contentLength, isGzipped, bodyStart: end + headEnd.length };
 }

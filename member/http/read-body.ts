@@ -37,7 +37,7 @@ interface Unzipped {
 }
 
 /** Returns undefined if the body is large or damaged. */
-function unzipSmall(zipped: Buffer, limitBytes: number): Buffer | undefined {
+export function unzipSmall(zipped: Buffer, limitBytes = largestBody): Buffer | undefined {
   if (zipped.length < shortestGzip || zipped.length > smallBody) return undefined;
   const maxOutputLength = Math.min(smallBody, limitBytes);
   // The trailer states the size. It may be wrong, so it only sizes the buffer.

@@ -18,6 +18,8 @@ const sliceLength = 100_000;
 /** What a long answer is taken to hold until it has been read: its buffers, and something for each item to come. */
 const bufferBytes = 512 * 1024;
 const itemBytes = 200;
+/** Answers repeat themselves so much that this level of gzip does well. */
+const quickest = { level: constants.Z_BEST_SPEED };
 
 interface Sending {
   readonly isGzipped?: boolean;
@@ -43,7 +45,7 @@ export async function send(
   const body = await startOf(reply);
   if (response.destroyed) return;
   if (body.rest === undefined && !(isGzipped && body.first.length > sliceLength)) {
-    const whole = isGzipped ? gzipSync(body.first) : body.first;
+    const whole = isGzipped ? gzipSync(body.first, quickest) : body.first;
     response.writeHead(reply.status, [...head, 'Content-Length', String(Buffer.byteLength(whole))]).end(whole);
     return limits?.holdAnswer(response, response.writableLength);
   }
@@ -119,8 +121,8 @@ async function stream(
   isGzipped: boolean,
 ): Promise<void> {
   try {
-    // This gzip runs on another thread. Lists repeat themselves so much that its quickest level does well.
-    if (isGzipped) await pipeline(slices, createGzip({ level: constants.Z_BEST_SPEED }), response);
+    // This gzip runs on another thread.
+    if (isGzipped) await pipeline(slices, createGzip(quickest), response);
     else await pipeline(slices, response);
   } catch (error) {
     // A client may leave at any time.

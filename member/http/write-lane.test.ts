@@ -1,4 +1,5 @@
 import { connect, Socket } from 'node:net';
+import { gzipSync } from 'node:zlib';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { LineSink } from '../io/log/line-sink.ts';
 import { createLog } from '../io/log/log.ts';
@@ -181,4 +182,13 @@ test("closing ends the fast path's idle connections", async () => {
   await server.close(5_000);
   await closed;
   expect(socket.destroyed).toBe(true);
+});
+
+test('a small gzipped write takes the fast path, and a damaged one goes to the full server', async () => {
+  const { port, writes } = await scene();
+  const zipped = gzipSync('m v=1');
+  const packed = (body) => Buffer.from(write('a', body.toString('latin1'), 'Content-Encoding: gzip'), 'latin1');
+
+  expect(await talk(port, [packed(zipped), packed(zipped.subarray(0, -1))], 2)).toEqual(['204', '400']);
+  expect(writes).toEqual(['lane a m v=1']);
 });

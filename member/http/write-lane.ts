@@ -7,7 +7,7 @@ import type { Socket } from 'node:net';
 import { endUnread, type ClientLimits } from './client-limits.ts';
 import { LaneHeadReader, type LaneHead } from './lane-head.ts';
 import type { Query } from '../io/network/query.ts';
-import { largestBody } from './read-body.ts';
+import { largestBody, unzipSmall } from './read-body.ts';
 
 /**
  * The fast path's result. Undefined means that the write was accepted. A promise also means accepted, but the response
@@ -109,7 +109,9 @@ export class WriteLane {
       if (this.size < end) return this.awaitRest();
       this.forgetRest();
       const bytes = this.bytes();
-      const outcome = this.options.take(this.head.queryText, bytes.subarray(this.head.bodyStart, end));
+      const sent = bytes.subarray(this.head.bodyStart, end);
+      const body = this.head.isGzipped ? unzipSmall(sent) : sent;
+      const outcome = body === undefined ? 'declined' : this.options.take(this.head.queryText, body);
       if (outcome === 'declined') return this.handOver();
       this.head = undefined;
       this.keep(end === bytes.length ? noBytes : bytes.subarray(end));
