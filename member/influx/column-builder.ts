@@ -15,6 +15,8 @@ export class ColumnBuilder<Type extends string = FieldType> {
   /** While there is no `present` mask, rows 0 to `filled - 1` all have values. */
   private filled = 0;
   private present: Uint8Array | undefined;
+  /** How often a row was marked in `present`. */
+  private marked = 0;
 
   constructor(type: Type, capacity: number) {
     this.type = type;
@@ -68,6 +70,11 @@ export class ColumnBuilder<Type extends string = FieldType> {
       : { type: this.type, values, present: this.present };
   }
 
+  /** About how many rows have a value. A row that was written twice may count twice. */
+  get valueCount(): number {
+    return this.filled + this.marked;
+  }
+
   /** Whether any earlier row has a value. */
   hasRowsBefore(row: number): boolean {
     if (this.present === undefined) return this.filled > 0 && row > 0;
@@ -86,11 +93,12 @@ export class ColumnBuilder<Type extends string = FieldType> {
       this.present = present;
     }
     present[row] = 1;
+    this.marked++;
   }
 
   private startPresent(length: number): void {
     this.present = new Uint8Array(length);
-    this.present.fill(1, 0, this.filled);
+    if (this.filled > 0) this.present.fill(1, 0, this.filled);
   }
 }
 

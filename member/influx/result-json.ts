@@ -29,15 +29,22 @@ export function rowResultJson(row: ResultRow): Result<string, string> {
 }
 
 export function rowJson({ name, tags, columns, values }: ResultRow): string {
-  const members: string[] = [];
-  if (name !== '') members.push(`"name":${jsonText(name)}`);
-  const pairs = Object.entries(tags).sort(([a], [b]) => byteOrder(a, b));
-  if (pairs.length > 0)
-    members.push(`"tags":{${pairs.map(([key, value]) => `${jsonText(key)}:${jsonText(value)}`).join(',')}}`);
-  if (columns.length > 0) members.push(`"columns":[${columns.map(jsonText).join(',')}]`);
-  if (values.length > 0)
-    members.push(`"values":[${values.map((row) => `[${row.map(valueJson).join(',')}]`).join(',')}]`);
-  return `{${members.join(',')}}`;
+  const keys = Object.keys(tags);
+  if (keys.length > 1) keys.sort(byteOrder);
+
+  let members = name === '' ? '' : `,"name":${jsonText(name)}`;
+  if (keys.length > 0)
+    members += `,"tags":{${listJson(keys, (key) => `${jsonText(key)}:${jsonText(tags[key] ?? '')}`)}}`;
+  if (columns.length > 0) members += `,"columns":[${listJson(columns, jsonText)}]`;
+  if (values.length > 0) members += `,"values":[${listJson(values, (row) => `[${listJson(row, valueJson)}]`)}]`;
+  return `{${members.slice(1)}}`;
+}
+
+/** For the short lists of a row, this is several times as fast as `map` and `join`. */
+function listJson<T>(items: readonly T[], jsonOf: (item: T) => string): string {
+  let text = '';
+  for (const item of items) text += text === '' ? jsonOf(item) : `,${jsonOf(item)}`;
+  return text;
 }
 
 function valueJson(value: ResultValue): string {

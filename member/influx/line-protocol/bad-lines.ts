@@ -1,10 +1,11 @@
 /** Keeps the valid lines of a write that also has invalid ones, as InfluxDB does. */
-import { decodeMixed, markLength, withoutUtf16 } from '../../base/files/text-decoding.ts';
+import { markLength, withoutUtf16 } from '../../base/files/text-decoding.ts';
 import type { WriteBody } from '../block.ts';
 import { carriageReturn, hash, isBlank, newline } from './bytes.ts';
 import type { LineProtocolParser, ParseRequest } from './parse.ts';
-import { lineEnd, scanLine } from './scan-line.ts';
+import { checkLine, lineEnd } from './scan-line.ts';
 import type { ReadPrecision } from './scan-time.ts';
+import { textIn } from './scan-value.ts';
 
 export interface BadLine {
   /** 1-based. */
@@ -51,12 +52,12 @@ function withoutBadLines(body: Uint8Array, precision: ReadPrecision) {
     while (start < end && isBlank(rest[start])) start++;
     const line = rest.subarray(start, rest[end - 1] === carriageReturn ? end - 1 : end);
     if (line.length === 0 || line[0] === hash) continue;
-    const scanned = scanLine(line, precision);
+    const scanned = checkLine(line, precision);
     if (scanned.ok) continue;
     if (invalidLines++ < mostListedLines)
       bad.push({
         number,
-        text: decodeMixed(line.subarray(0, quotedBytes)),
+        text: textIn(line, 0, Math.min(line.length, quotedBytes)),
         reason: scanned.error.slice(0, quotedBytes),
       });
     line.fill(newline);

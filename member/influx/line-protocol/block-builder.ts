@@ -1,22 +1,36 @@
 import { assert } from '../../base/errors/assert.ts';
 import { grown } from '../../base/values/grown.ts';
-import type { Block, Field, FieldType } from '../block.ts';
+import { leastDensity, type Block, type Field, type FieldType } from '../block.ts';
 import { ColumnBuilder } from '../column-builder.ts';
 import type { TagTable } from '../tag-table.ts';
 import { costs, type Allowance } from './allowance.ts';
 import type { Measurement } from './measurement.ts';
+import { SharedColumns, sparseRows } from './shared-columns.ts';
 
 /** Maximum number of rows in one block. A longer body is split into several blocks. */
 export const maxBlockRows = 8192;
 /** Maximum number of cells (rows times columns) in a block. A block with many columns has fewer rows. */
 const maxCells = 1_000_000;
 const minCapacity = 2;
-const bytesPerCell = 8;
+export const bytesPerCell = 8;
 const bytesPerRow = 16;
 
+const firstReviewRows = 32;
+/** After a sparse block, those of the same body must be this dense to grow. */
+const regainedDensity = 1 / 2;
+
+/** What the blocks of one measurement in one body share. */
+export interface BlockSource {
+  readonly measurement: Measurement;
+  /** The columns of the block that is being built, by each field's position in the measurement. */
+  readonly columns: (ColumnBuilder | undefined)[];
+  /** True once its rows have had so few fields in common that long columns would be almost empty. */
+  isSparse: boolean;
+}
+
 /**
- * Collects one measurement's rows from a request body until the block is full, a field's type changes, or the body
- * ends.
+ * Collects one measurement's rows from a request body until the block is full or too sparse, a field's type changes, or
+ * the body ends.
  */
 export class BlockBuilder {
   readonly measurement: Measurement;
@@ -25,25 +39,30 @@ export class BlockBuilder {
   rows = 0;
   /** The block is full when it has this many rows. */
   limit = maxBlockRows;
+  private readonly source: BlockSource;
   private readonly allowance: Allowance;
-  /** The columns, indexed by each field's position in the measurement. */
   private readonly columns: (ColumnBuilder | undefined)[];
-  private columnCount = 0;
+  /** The positions in `columns` that this block uses. */
+  private readonly used: number[] = [];
+  private isUsedInOrder = true;
   private capacity: number;
+  /** With this many rows, the density is checked next. */
+  private reviewRows: number;
   private seconds: Float64Array;
   private nanos: Int32Array;
   private tagIds: Uint32Array;
 
-  constructor(measurement: Measurement, index: number, rows: number, allowance: Allowance) {
-    const capacity = Math.max(
-      minCapacity,
-      Math.min(rows, maxBlockRows, maxCells / (measurement.fields.length + 1)) | 0,
-    );
-    allowance.take(costs.block + capacity * bytesPerRow + measurement.fields.length * bytesPerCell);
-    this.columns = new Array<ColumnBuilder | undefined>(measurement.fields.length);
+  constructor(source: BlockSource, index: number, rows: number, allowance: Allowance) {
+    const { measurement, isSparse } = source;
+    const expected = Math.min(rows, maxBlockRows, maxCells / (measurement.fields.length + 1)) | 0;
+    const capacity = isSparse ? sparseRows : Math.max(minCapacity, expected);
+    allowance.take(costs.block + capacity * bytesPerRow);
+    this.source = source;
+    this.columns = source.columns;
     this.measurement = measurement;
     this.index = index;
     this.capacity = capacity;
+    this.reviewRows = isSparse ? sparseRows : firstReviewRows;
     this.allowance = allowance;
     this.seconds = new Float64Array(capacity);
     this.nanos = new Int32Array(capacity);
@@ -59,11 +78,12 @@ export class BlockBuilder {
     if (known !== undefined && known.type === type) return known;
     if (known !== undefined && known.hasRowsBefore(this.rows)) return undefined;
     if (known === undefined) {
-      while (this.capacity > minCapacity && this.capacity * (this.columnCount + 1) > maxCells) {
+      while (this.capacity > minCapacity && this.capacity * (this.used.length + 1) > maxCells) {
         if (this.rows > 0) return undefined;
         this.capacity = this.capacity >> 1;
       }
-      this.columnCount++;
+      this.isUsedInOrder &&= field > (this.used.at(-1) ?? -1);
+      this.used.push(field);
     }
     this.allowance.take(costs.column + this.capacity * bytesPerCell);
     const made = new ColumnBuilder(type, this.capacity);
@@ -78,16 +98,20 @@ export class BlockBuilder {
     this.nanos[row] = nanos;
     this.tagIds[row] = tagId;
     this.rows = row + 1;
-    if (this.rows === this.capacity) this.grow();
+    if (this.rows === this.reviewRows) this.review();
+    if (this.rows === this.capacity && this.rows < this.limit) this.grow();
   }
 
   finish(database: string, retentionPolicy: string, tagTable: TagTable): Block {
     assert(this.rows > 0, 'a block must have at least one row');
     const fields: Field[] = [];
-    for (let index = 0; index < this.columns.length; index++) {
+    const shared = this.source.isSparse && this.rows <= sparseRows ? new SharedColumns() : undefined;
+    if (!this.isUsedInOrder) this.used.sort((a, b) => a - b);
+    for (const index of this.used) {
       const column = this.columns[index]?.finish(this.rows);
       const known = this.measurement.fields[index];
-      if (column !== undefined && known !== undefined) fields.push({ name: known.name, column });
+      if (column === undefined || known === undefined) continue;
+      fields.push({ name: known.name, column: shared?.share(column, this.rows) ?? column });
     }
     return {
       database,
@@ -102,16 +126,35 @@ export class BlockBuilder {
     };
   }
 
+  /** Call this when the block has ended, with or without rows, so that the next one can use `columns`. */
+  release(): void {
+    for (const index of this.used) this.columns[index] = undefined;
+  }
+
+  private review(): void {
+    const { source, rows, used } = this;
+    let values = 0;
+    for (const index of used) values += this.columns[index]?.valueCount ?? 0;
+
+    const density = values / (rows * used.length);
+    if (density >= (source.isSparse ? regainedDensity : leastDensity)) {
+      this.reviewRows = 2 * rows;
+      return;
+    }
+    source.isSparse = true;
+    this.limit = rows;
+  }
+
   private grow(): void {
-    if (2 * this.capacity * this.columnCount > maxCells) {
+    if (2 * this.capacity * this.used.length > maxCells) {
       this.limit = this.rows;
       return;
     }
     this.capacity *= 2;
-    this.allowance.take(this.capacity * (bytesPerRow + this.columnCount * bytesPerCell));
+    this.allowance.take(this.capacity * (bytesPerRow + this.used.length * bytesPerCell));
     this.seconds = grown(this.seconds, this.capacity);
     this.nanos = grown(this.nanos, this.capacity);
     this.tagIds = grown(this.tagIds, this.capacity);
-    for (const column of this.columns) column?.grow(this.capacity);
+    for (const index of this.used) this.columns[index]?.grow(this.capacity);
   }
 }

@@ -6,6 +6,7 @@ export const quote = 0x22;
 export const backslash = 0x5c;
 export const newline = 0x0a;
 export const carriageReturn = 0x0d;
+export const plus = 0x2b;
 export const minus = 0x2d;
 export const dot = 0x2e;
 export const hash = 0x23;

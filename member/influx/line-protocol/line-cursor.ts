@@ -15,6 +15,7 @@ import {
   newline,
   plainEnd,
   plainStringEnd,
+  plus,
   quote,
   space,
 } from './bytes.ts';
@@ -23,7 +24,7 @@ import type { Measurement } from './measurement.ts';
 import { RecentTexts } from './recent-texts.ts';
 import { areSame, viewOf } from './same-bytes.ts';
 import { autoRangeSeconds, defaultTime, type PointTime, type ReadPrecision } from './scan-time.ts';
-import { booleanOf } from './scan-value.ts';
+import { booleanOf, isExponent } from './scan-value.ts';
 
 const leastAutoSeconds = autoRangeSeconds / 1_000;
 /** Numbers from here on are near the limit of 64 bits or above it. The slow path checks their range. */
@@ -31,7 +32,10 @@ const hugeNumber = 9.2e18;
 const noBytes = new Uint8Array(0);
 const noView = viewOf(noBytes);
 
+type FieldOf = (measurement: Measurement, name: string) => number;
+
 export class LineCursor {
+  private readonly fieldOf: FieldOf;
   readonly texts = new RecentTexts();
   buffer: Uint8Array = noBytes;
   view = noView;
@@ -47,6 +51,11 @@ export class LineCursor {
   /** Where the digits of `seconds` and `nanos` are in the body. The length is 0 if that is not known. */
   private timeStart = 0;
   private timeLength = 0;
+
+  /** `fieldOf` returns a field's index, and adds the field if it is new. */
+  constructor(fieldOf: FieldOf) {
+    this.fieldOf = fieldOf;
+  }
 
   open(body: Uint8Array, { precision, nowNs }: { readonly precision: ReadPrecision; readonly nowNs: bigint }): void {
     this.buffer = body;
@@ -93,9 +102,9 @@ export class LineCursor {
   private readName(measurement: Measurement, guess: number): number {
     const { buffer, view, position } = this;
     const expected = guess < measurement.fields.length ? measurement.fields[guess] : undefined;
-    if (expected?.bytes !== undefined) {
-      const { bytes, length } = expected;
-      if (buffer[position + length] === equals && areSame(bytes, 0, view, position, length)) {
+    if (expected !== undefined && expected.length > 0) {
+      const { start, length } = expected;
+      if (buffer[position + length] === equals && areSame(measurement.names, start, view, position, length)) {
         this.position = position + length + 1;
         return guess;
       }
@@ -103,10 +112,12 @@ export class LineCursor {
     // Telegraf writes a measurement's fields in a different order each time.
     const end = plainEnd(buffer, position);
     this.position = end + 1;
-    return buffer[end] === equals ? measurement.findField(view, position, end) : -1;
+    if (buffer[end] !== equals || end === position) return -1;
+    const known = measurement.findField(view, position, end);
+    return known >= 0 ? known : this.fieldOf(measurement, this.texts.read(buffer, position, end));
   }
 
-  /** Reads a number without an exponent. An `i` or `u` suffix marks an integer. */
+  /** Reads a number. An `i` or `u` suffix marks an integer. */
   private readNumber(builder: BlockBuilder, field: number): boolean {
     const buffer = this.buffer;
     let i = this.position;
@@ -137,13 +148,27 @@ export class LineCursor {
       }
       decimals = i - firstDecimal;
     }
-    // One division of two exact doubles is rounded correctly.
-    const isExact = value <= Number.MAX_SAFE_INTEGER && decimals < powersOfTen.length;
-    value = isExact ? value / (powersOfTen[decimals] ?? 1) : longDecimal(buffer, firstDigit, i, decimals);
     this.position = i;
+    if (isExponent(byte)) decimals -= this.readExponent();
+    // One division of two exact doubles is rounded correctly.
+    const isExact = value <= Number.MAX_SAFE_INTEGER && decimals >= 0 && decimals < powersOfTen.length;
+    value = isExact
+      ? value / (powersOfTen[decimals] ?? 1)
+      : longDecimal(buffer, firstDigit, i, decimals, this.position);
+    if (!Number.isFinite(value)) return false;
     const column = builder.column(field, 'float');
     column?.setNumber(builder.rows, isNegative ? -value : value);
     return column !== undefined;
+  }
+
+  /** Reads from the `e` on. Returns NaN if no digits follow. */
+  private readExponent(): number {
+    const { buffer } = this;
+    const sign = buffer[this.position + 1];
+    const start = this.position + (sign === minus || sign === plus ? 2 : 1);
+    this.position = digitsEnd(buffer, start);
+    const exponent = this.position === start ? Number.NaN : integerIn(buffer, start, this.position);
+    return sign === minus ? -exponent : exponent;
   }
 
   private readString(builder: BlockBuilder, field: number): boolean {

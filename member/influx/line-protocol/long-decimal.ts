@@ -15,8 +15,11 @@ const largestScale = 1e6;
 const doubt = 2 ** -45;
 const splitter = 2 ** 27 + 1;
 
-/** The bytes from `start` to `end - 1` must be digits, with a dot before the last `decimals` of them. */
-export function longDecimal(buffer: Uint8Array, start: number, end: number, decimals: number): number {
+/**
+ * The bytes from `start` to `end - 1` must be digits with at most one dot, and those up to `textEnd - 1` an exponent.
+ * Together they divide the digits by ten to the power of `decimals`.
+ */
+export function longDecimal(buffer: Uint8Array, start: number, end: number, decimals: number, textEnd = end): number {
   // The digits are the integer `head * scale + tail`.
   let head = 0;
   let tail = 0;
@@ -30,7 +33,7 @@ export function longDecimal(buffer: Uint8Array, start: number, end: number, deci
       scale *= 10;
     }
   }
-  if (scale <= largestScale && decimals < powersOfTen.length) {
+  if (scale <= largestScale && decimals >= 0 && decimals < powersOfTen.length) {
     const divisor = powersOfTen[decimals] ?? 1;
     const high = head * scale;
     const low = productError(head, scale) + tail;
@@ -42,7 +45,7 @@ export function longDecimal(buffer: Uint8Array, start: number, end: number, deci
     // These differ only if the number lies almost halfway between two doubles.
     if (value === quotient + correction * (1 - doubt)) return value;
   }
-  return Number(textOf(buffer, start, end));
+  return Number(textOf(buffer, start, textEnd));
 }
 
 /** The exact product minus the rounded `a * b` (Dekker's algorithm). */

@@ -1,14 +1,18 @@
+import { utf8Length } from '../../base/bytes/utf8.ts';
+import { grown } from '../../base/values/grown.ts';
 import { areSame, hashOf, viewOf } from './same-bytes.ts';
 import type { SeriesTable } from './series-table.ts';
 
 /** The name of a field in a measurement. It is also stored as bytes, so the parser can compare it quickly. */
 export interface KnownField {
   readonly name: string;
-  /** The name's bytes as they appear in a line. Undefined if the name needs escaping. */
-  readonly bytes: DataView | undefined;
-  /** The number of those bytes. Reading `byteLength` is much slower. */
+  /** Where the name's bytes are in the measurement's `names`. The length is 0 if the name needs escaping. */
+  readonly start: number;
   readonly length: number;
 }
+
+const noNames = new Uint8Array(0);
+const encoder = new TextEncoder();
 
 /** What the parser caches about a measurement between request bodies. */
 export class Measurement {
@@ -22,8 +26,12 @@ export class Measurement {
    * instead of looked up.
    */
   readonly fields: KnownField[] = [];
+  /** The bytes of all names, as they appear in a line. */
+  names = viewOf(noNames);
+  private nameBytes = noNames;
+  private usedBytes = 0;
   private readonly indexes = new Map<string, number>();
-  /** An open-addressing hash table of the indexes of the fields that have `bytes`. -1 marks a free slot. */
+  /** An open-addressing hash table of the indexes of the fields whose names need no escaping. -1 marks a free slot. */
   private slots = [-1];
 
   constructor(name: string) {
@@ -43,33 +51,39 @@ export class Measurement {
       const index = slots[slot] ?? -1;
       if (index < 0) return -1;
       const field = fields[index];
-      if (
-        field?.bytes !== undefined &&
-        field.length === end - start &&
-        areSame(field.bytes, 0, view, start, field.length)
-      )
-        return index;
+      if (field?.length === end - start && areSame(this.names, field.start, view, start, field.length)) return index;
     }
   }
 
   addField(name: string): number {
     const index = this.fields.length;
-    const bytes = plainName.test(name) ? viewOf(new TextEncoder().encode(name)) : undefined;
-    this.fields.push({ name, bytes, length: bytes?.byteLength ?? 0 });
+    const start = this.usedBytes;
+    if (plainName.test(name)) this.keepBytes(name);
+    this.fields.push({ name, start, length: this.usedBytes - start });
     this.indexes.set(name, index);
     if (4 * this.fields.length > this.slots.length) {
-      this.slots = Array.from({ length: 4 * this.slots.length }, () => -1);
+      this.slots = new Array<number>(4 * this.slots.length).fill(-1);
       for (let other = 0; other < index; other++) this.place(other);
     }
     this.place(index);
     return index;
   }
 
+  private keepBytes(name: string): void {
+    const needed = this.usedBytes + utf8Length(name);
+    if (needed > this.nameBytes.length) {
+      this.nameBytes = grown(this.nameBytes, 2 * needed);
+      this.names = viewOf(this.nameBytes);
+    }
+    encoder.encodeInto(name, this.nameBytes.subarray(this.usedBytes));
+    this.usedBytes = needed;
+  }
+
   private place(index: number): void {
-    const bytes = this.fields[index]?.bytes;
-    if (bytes === undefined) return;
+    const field = this.fields[index];
+    if (field === undefined || field.length === 0) return;
     const mask = this.slots.length - 1;
-    let slot = hashOf(bytes, 0, bytes.byteLength) & mask;
+    let slot = hashOf(this.names, field.start, field.start + field.length) & mask;
     while (this.slots[slot] !== -1) slot = (slot + 1) & mask;
     this.slots[slot] = index;
   }

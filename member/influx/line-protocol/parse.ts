@@ -3,17 +3,18 @@
  * per point.
  *
  * A `LineProtocolParser` lasts for the member's lifetime and caches the series and field names that it has seen.
- * Typical lines are read in a single pass. Any other line (with escapes, quotes in names, exponents or
+ * Typical lines are read in a single pass. Any other line (with escapes, quotes in names or
  * errors) is reread from the start by `scan-line.ts`, which implements all the rules of Kapacitor 1.5.4.
  * Unlike 1.5.4, the parser also accepts CRLF, byte order marks, UTF-16 and Windows-1252.
  */
 import { byteOrder } from '../../base/go/byte-order.ts';
 import { err, ok } from '../../base/errors/result.ts';
 import type { Result } from '../../base/errors/result.ts';
-import { decodeMixed, markLength, withoutUtf16 } from '../../base/files/text-decoding.ts';
+import { markLength, withoutUtf16 } from '../../base/files/text-decoding.ts';
 import type { Block, FieldType, FieldValue, WriteBody } from '../block.ts';
+import type { ColumnBuilder } from '../column-builder.ts';
 import { Allowance, BodyTooCostly, maxFields } from './allowance.ts';
-import { BlockBuilder } from './block-builder.ts';
+import { BlockBuilder, bytesPerCell, type BlockSource } from './block-builder.ts';
 import {
   backslash,
   carriageReturn,
@@ -32,6 +33,7 @@ import { hashOf } from './same-bytes.ts';
 import { lineEnd, scanLine, unescapeName } from './scan-line.ts';
 import type { ScannedLine } from './scan-line.ts';
 import type { ReadPrecision } from './scan-time.ts';
+import { textIn } from './scan-value.ts';
 import { SeriesCache, type SeriesLimits } from './series-cache.ts';
 import type { SeriesTable } from './series-table.ts';
 import { skipTagsAndFields } from './skip-line.ts';
@@ -47,8 +49,7 @@ export interface ParseRequest {
 }
 
 /** One measurement's share of what is being parsed. */
-interface Share {
-  readonly measurement: Measurement;
+interface Share extends BlockSource {
   readonly isRead: boolean;
   /** The table that the builder's rows refer to. */
   table: SeriesTable | undefined;
@@ -70,7 +71,7 @@ const noRequest: ParseRequest = { database: '', retentionPolicy: '', precision: 
 
 export class LineProtocolParser {
   private readonly cache: SeriesCache;
-  private readonly cursor = new LineCursor();
+  private readonly cursor = new LineCursor((measurement, name) => this.fieldOf(measurement, name));
   private request = noRequest;
   private totalBytes = 0;
   private blocks: (Block | undefined)[] = [];
@@ -192,7 +193,7 @@ export class LineProtocolParser {
     const first = buffer[start];
     if (end <= start || end - start > maxPlainKeyLength) return undefined;
     if (isBlank(first) || first === hash || markLength(buffer, start) > 0) return undefined;
-    return isPlain ? texts.read(buffer, start, end) : unescapeName(buffer.subarray(start, end));
+    return isPlain ? texts.read(buffer, start, end) : unescapeName(buffer, start, end);
   }
 
   private skipRow(share: Share, nameEnd: number): boolean {
@@ -242,7 +243,7 @@ export class LineProtocolParser {
 
   /**
    * Adds a new series key to the share's table and returns its entry. Returns -1 if the key needs the slow path, for
-   * example because it contains escapes, unsorted tags or an empty tag.
+   * example because it contains escapes, or an empty or repeated tag.
    */
   private addPlainKey(share: Share, start: number, end: number, keyHash: number): number {
     const { tagKeys, tagValues } = this;
@@ -257,14 +258,28 @@ export class LineProtocolParser {
       const split = indexIn(buffer, equals, begin, stop);
       if (split === begin || split >= stop - 1 || indexIn(buffer, equals, split + 1, stop) < stop) return -1;
       const tag = texts.read(buffer, begin, split);
-      if (count > 0 && byteOrder(tagKeys[count - 1] ?? '', tag) >= 0) return -1;
-      tagKeys[count] = tag;
-      tagValues[count] = texts.read(buffer, split + 1, stop);
-      count++;
+      if (!this.insertTag(count++, tag, texts.read(buffer, split + 1, stop))) return -1;
     }
     if (tagKeys.length > count) tagKeys.length = tagValues.length = count;
     this.cache.countSeries(end - start);
     return this.tableOf(share).add(buffer, start, end, keyHash, tagKeys, tagValues);
+  }
+
+  /** Sorts a tag into the line's first `count` tags. Returns false if they have its key already. */
+  private insertTag(count: number, key: string, value: string): boolean {
+    const { tagKeys, tagValues } = this;
+    let place = count;
+    for (; place > 0; place--) {
+      const before = tagKeys[place - 1] ?? '';
+      const order = byteOrder(before, key);
+      if (order === 0) return false;
+      if (order < 0) break;
+      tagKeys[place] = before;
+      tagValues[place] = tagValues[place - 1] ?? '';
+    }
+    tagKeys[place] = key;
+    tagValues[place] = value;
+    return true;
   }
 
   // ---- slow path: all other lines ----
@@ -286,7 +301,7 @@ export class LineProtocolParser {
 
   private addError(line: Uint8Array, reason: string): void {
     const quoted =
-      line.length > quotedLineLimit ? `${decodeMixed(line.subarray(0, quotedLineLimit))}…` : decodeMixed(line);
+      line.length > quotedLineLimit ? `${textIn(line, 0, quotedLineLimit)}…` : textIn(line, 0, line.length);
     const text = `unable to parse '${quoted}': ${reason.slice(0, quotedLineLimit)}`;
     this.errors.push(text);
     this.errorsLength += text.length;
@@ -299,7 +314,7 @@ export class LineProtocolParser {
   private addLine(line: ScannedLine, start: number): void {
     const { buffer, view } = this.cursor;
     const share = this.shareOf(line.measurement);
-    const end = start + line.key.length;
+    const end = start + line.keyLength;
     const keyHash = hashOf(view, start, end);
     let entry = this.findSeries(share, start, end, keyHash);
     if (entry < 0) {
@@ -341,7 +356,19 @@ export class LineProtocolParser {
     if (share === undefined) {
       const measurement = this.cache.measurement(name);
       const isRead = this.request.isRead?.(name) ?? true;
-      share = { measurement, isRead, table: undefined, builder: undefined, rows: 0, skipped: 0, next: undefined };
+      const columnCount = isRead ? measurement.fields.length : 0;
+      this.allowance.take(columnCount * bytesPerCell);
+      share = {
+        measurement,
+        columns: new Array<ColumnBuilder | undefined>(columnCount),
+        isSparse: false,
+        isRead,
+        table: undefined,
+        builder: undefined,
+        rows: 0,
+        skipped: 0,
+        next: undefined,
+      };
       this.shares.set(name, share);
     }
     return share;
@@ -362,16 +389,12 @@ export class LineProtocolParser {
     return (share.builder ??= this.newBuilder(share));
   }
 
-  private newBuilder({ measurement, rows }: Share): BlockBuilder {
+  private newBuilder(share: Share): BlockBuilder {
+    const { measurement, rows } = share;
     const expected = Math.round(spareRows * measurement.rowsPerByte * this.totalBytes) + 1 - rows;
     // The estimate can be far too high, so the more blocks a body has, the less it may reserve for another one.
     const affordable = this.totalBytes / shortLineBytes / (this.blocks.length + 1);
-    return new BlockBuilder(
-      measurement,
-      this.blocks.push(undefined) - 1,
-      Math.min(expected, affordable),
-      this.allowance,
-    );
+    return new BlockBuilder(share, this.blocks.push(undefined) - 1, Math.min(expected, affordable), this.allowance);
   }
 
   private endRow(share: Share, builder: BlockBuilder, entry: number): void {
@@ -388,10 +411,12 @@ export class LineProtocolParser {
   private cut(share: Share): void {
     const { builder } = share;
     share.builder = undefined;
-    if (builder === undefined || builder.rows === 0) return;
+    if (builder === undefined) return;
     share.rows += builder.rows;
     const { database, retentionPolicy } = this.request;
-    this.blocks[builder.index] = builder.finish(database, retentionPolicy, this.tableOf(share).tags);
+    if (builder.rows > 0)
+      this.blocks[builder.index] = builder.finish(database, retentionPolicy, this.tableOf(share).tags);
+    builder.release();
   }
 }
 

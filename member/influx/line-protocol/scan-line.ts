@@ -6,16 +6,15 @@ import { byteOrder } from '../../base/go/byte-order.ts';
 import type { FieldType, FieldValue } from '../block.ts';
 import { err, ok } from '../../base/errors/result.ts';
 import type { Result } from '../../base/errors/result.ts';
-import { decodeMixed } from '../../base/files/text-decoding.ts';
 import { maxFields } from './allowance.ts';
 import { backslash, comma, equals, isBlank, minus, newline, quote, space } from './bytes.ts';
-import { readValue, scanBoolean, scanNumber } from './scan-value.ts';
+import { readValue, scanBoolean, scanNumber, textIn } from './scan-value.ts';
 import { readTime } from './scan-time.ts';
 import type { PointTime, ReadPrecision } from './scan-time.ts';
 
 export interface ScannedLine {
-  /** The series key (the measurement and tags, as in `cpu,host=a`), exactly as written in the line. */
-  readonly key: Uint8Array;
+  /** The length of the series key (the measurement and tags, as in `cpu,host=a`), with which the line begins. */
+  readonly keyLength: number;
   readonly measurement: string;
   readonly tagKeys: readonly string[];
   readonly tagValues: readonly string[];
@@ -61,27 +60,44 @@ export function lineEnd(buffer: Uint8Array, start: number): number {
  * does not quote the line.
  */
 export function scanLine(line: Uint8Array, precision: ReadPrecision): Result<ScannedLine, string> {
+  const checked = checkLine(line, precision);
+  if (!checked.ok) return checked;
+  const { key, fields, time } = checked.value;
+
+  // Unescaping can change the order of the keys or make two keys equal. If two are equal, the last one wins.
+  const byKey = new Map(key.tags.map((tag) => [unescapeTag(tag.key), unescapeTag(textIn(line, tag.start, tag.end))]));
+  const tagKeys = [...byKey.keys()].sort(byteOrder);
+  return ok({
+    keyLength: key.end,
+    measurement: unescapeName(line, 0, key.nameEnd),
+    tagKeys,
+    tagValues: tagKeys.map((name) => byKey.get(name) ?? ''),
+    fields: readFields(line.subarray(fields.start, fields.end)),
+    time,
+  });
+}
+
+interface CheckedLine {
+  readonly key: Key;
+  readonly fields: { readonly start: number; readonly end: number };
+  readonly time: PointTime | undefined;
+}
+
+/** The part of `scanLine` that finds the line's parts and its errors, but reads no values. */
+export function checkLine(line: Uint8Array, precision: ReadPrecision): Result<CheckedLine, string> {
   const key = scanKey(line);
   if (!key.ok) return key;
   const fields = scanFields(line, key.value.end);
   if (!fields.ok) return fields;
   const time = readTime(line, fields.value.end, precision);
-  if (!time.ok) return time;
-  return ok({
-    key: line.slice(0, key.value.end),
-    measurement: key.value.measurement,
-    tagKeys: key.value.tagKeys,
-    tagValues: key.value.tagValues,
-    fields: readFields(line.subarray(fields.value.start, fields.value.end)),
-    time: time.value,
-  });
+  return time.ok ? ok({ key: key.value, fields: fields.value, time: time.value }) : time;
 }
 
 interface Key {
+  readonly nameEnd: number;
   readonly end: number;
-  readonly measurement: string;
-  readonly tagKeys: readonly string[];
-  readonly tagValues: readonly string[];
+  /** Each tag's key as it is written, and where its value is. They are sorted by those keys. */
+  readonly tags: readonly { readonly key: string; readonly start: number; readonly end: number }[];
 }
 
 const maxKeyLength = 65535;
@@ -89,29 +105,21 @@ const maxKeyLength = 65535;
 function scanKey(line: Uint8Array): Result<Key, string> {
   const name = scanMeasurement(line);
   if (!name.ok) return name;
-  const tags = name.value.hasTags
+  const found = name.value.hasTags
     ? scanTags(line, name.value.end)
     : ok({ end: name.value.end, starts: [] as readonly number[] });
-  if (!tags.ok) return tags;
-  const { end, starts } = tags.value;
+  if (!found.ok) return found;
+  const { end, starts } = found.value;
   // The key length is checked first, because parsing the tags could exhaust memory.
   if (end > maxKeyLength) return err(`max key length exceeded: ${end} > ${maxKeyLength}`);
-  const pairs = starts.map((start, index) => {
+  const tags = starts.map((start, index) => {
     const stop = (starts[index + 1] ?? end + 1) - 1;
     const split = indexOfUnescaped(line, start, stop, equals);
-    return {
-      raw: decodeMixed(line.subarray(start, split)),
-      key: unescapeTag(line.subarray(start, split)),
-      value: unescapeTag(line.subarray(split + 1, stop)),
-    };
+    return { key: textIn(line, start, split), start: split + 1, end: stop };
   });
-  pairs.sort((a, b) => byteOrder(a.raw, b.raw));
-  if (pairs.some((pair, index) => index > 0 && pair.raw === pairs[index - 1]?.raw)) return err('duplicate tags');
-  // Unescaping can change the order of the keys or make two keys equal. If two are equal, the last one wins.
-  const byKey = new Map(pairs.map((pair) => [pair.key, pair.value]));
-  const tagKeys = [...byKey.keys()].sort(byteOrder);
-  const measurement = unescapeName(line.subarray(0, name.value.hasTags ? name.value.end - 1 : name.value.end));
-  return ok({ end, measurement, tagKeys, tagValues: tagKeys.map((key) => byKey.get(key) ?? '') });
+  if (tags.length > 1) tags.sort((a, b) => byteOrder(a.key, b.key));
+  if (tags.some((tag, index) => index > 0 && tag.key === tags[index - 1]?.key)) return err('duplicate tags');
+  return ok({ nameEnd: name.value.hasTags ? name.value.end - 1 : name.value.end, end, tags });
 }
 
 function scanMeasurement(line: Uint8Array): Result<{ end: number; hasTags: boolean }, string> {
@@ -195,10 +203,10 @@ function readFields(fields: Uint8Array): ScannedField[] {
   let i = 0;
   while (i < fields.length) {
     const split = indexOfUnescaped(fields, i, fields.length, equals);
-    const name = unescapeName(fields.subarray(i, split));
+    const name = unescapeName(fields, i, split);
     const end = valueEnd(fields, split + 1);
-    const read = readValue(fields.subarray(split + 1, end));
-    if (name !== '' && read !== undefined) found.push({ name, ...read });
+    const read = readValue(fields, split + 1, end);
+    if (name !== '' && read !== undefined) found.push({ name, type: read.type, value: read.value });
     i = end + 1;
   }
   return found;
@@ -229,11 +237,12 @@ function indexOfUnescaped(bytes: Uint8Array, start: number, end: number, wanted:
 }
 
 /** In tags, a backslash escapes a comma, a space and an equals sign. */
-function unescapeTag(bytes: Uint8Array): string {
-  return decodeMixed(bytes).replaceAll('\\,', ',').replaceAll('\\ ', ' ').replaceAll('\\=', '=');
+function unescapeTag(text: string): string {
+  return text.includes('\\') ? text.replaceAll('\\,', ',').replaceAll('\\ ', ' ').replaceAll('\\=', '=') : text;
 }
 
 /** In measurement and field names, a backslash escapes a comma, a space, an equals sign or a double quote. */
-export function unescapeName(bytes: Uint8Array): string {
-  return decodeMixed(bytes).replaceAll(/\\([," =])/g, '$1');
+export function unescapeName(line: Uint8Array, start: number, end: number): string {
+  const text = textIn(line, start, end);
+  return text.includes('\\') ? text.replaceAll(/\\([," =])/g, '$1') : text;
 }

@@ -1,6 +1,6 @@
 import { err, ok } from '../../base/errors/result.ts';
 import type { Result } from '../../base/errors/result.ts';
-import { decodeUtf8 } from '../../base/bytes/utf8.ts';
+import { textOf } from '../../base/bytes/utf8.ts';
 import { nanosOf, secondsOf } from '../block.ts';
 import { isBlank, isDigit, minus, newline, space } from './bytes.ts';
 import { parseGoInt } from './scan-value.ts';
@@ -48,7 +48,7 @@ export function readTime(
     if (!isDigit(line[i] ?? 0) && !(i === start && line[i] === minus)) return err('bad timestamp');
   }
   if (i === start) return ok(undefined);
-  const parsed = parseGoInt(decodeUtf8(line.subarray(start, i)));
+  const parsed = parseGoInt(textOf(line, start, i));
   if (!parsed.ok) return parsed;
   const ns = parsed.value * precisionNs[precision === 'auto' ? guessedPrecision(parsed.value) : precision];
   if (ns < minTimeNs || ns > maxTimeNs) return err(`time outside range ${minTimeNs} - ${maxTimeNs}`);

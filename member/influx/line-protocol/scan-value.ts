@@ -1,14 +1,20 @@
+import { textOf } from '../../base/bytes/utf8.ts';
 import { err, ok } from '../../base/errors/result.ts';
 import type { Result } from '../../base/errors/result.ts';
 import { decodeMixed } from '../../base/files/text-decoding.ts';
 import type { FieldType, FieldValue } from '../block.ts';
-import { comma, dot, isDigit, letterI, letterU, minus, quote, space } from './bytes.ts';
+import { comma, dot, isDigit, letterI, letterU, minus, plus, quote, space } from './bytes.ts';
 
 const invalidNumber = err('invalid number');
 /** For integers with at least this many digits, Kapacitor 1.5.4 checks that the value fits in 64 bits. */
 const checkedIntLength = 19;
 /** For floats with at least this many characters, Kapacitor 1.5.4 checks that the value is in range. */
 const checkedFloatLength = 25;
+
+/** Decodes the bytes from `start` to `end - 1`, which need not be valid UTF-8. */
+export function textIn(line: Uint8Array, start: number, end: number): string {
+  return textOf(line, start, end, decodeMixed);
+}
 
 /** Returns the index at which the number ends, or an error if there is no valid number. */
 export function scanNumber(line: Uint8Array, start: number): Result<number, string> {
@@ -36,7 +42,7 @@ export function scanNumber(line: Uint8Array, start: number): Result<number, stri
       isScientific = true;
       continue;
     }
-    if ((byte === 0x2b || byte === minus) && isExponent(line[i - 1] ?? 0)) continue;
+    if ((byte === plus || byte === minus) && isExponent(line[i - 1] ?? 0)) continue;
     if (!isDigit(byte) && byte !== dot) return invalidNumber;
   }
   if (isInt && (hasDot || isScientific)) return invalidNumber;
@@ -48,14 +54,14 @@ export function scanNumber(line: Uint8Array, start: number): Result<number, stri
 function checkInt(line: Uint8Array, start: number, end: number): Result<number, string> {
   if (line[end - 1] !== letterI) return invalidNumber;
   if (end - 1 - start < checkedIntLength) return ok(end);
-  const text = decodeMixed(line.subarray(start, end - 1));
+  const text = textIn(line, start, end - 1);
   const parsed = parseGoInt(text);
   return parsed.ok ? ok(end) : err(`unable to parse integer ${text}: ${parsed.error}`);
 }
 
 /** Kapacitor 1.5.4 has no unsigned integers. InfluxDB 2 and 3 write them as `7u`. */
 function checkUnsigned(line: Uint8Array, start: number, end: number): Result<number, string> {
-  const digits = decodeMixed(line.subarray(start, end - 1));
+  const digits = textIn(line, start, end - 1);
   if (!/^\d+$/.test(digits) || (end < line.length && line[end] !== comma && line[end] !== space)) return invalidNumber;
   // Parsing an extremely long number would take minutes.
   const fits = digits.replace(/^0+/, '').length <= maxIntDigits + 1 && BigInt(digits) < 2n ** 64n;
@@ -64,10 +70,10 @@ function checkUnsigned(line: Uint8Array, start: number, end: number): Result<num
 
 function checkFloat(line: Uint8Array, start: number, end: number, isScientific: boolean): Result<number, string> {
   if (!isScientific && end - start < checkedFloatLength) return ok(end);
-  return Number.isFinite(Number(decodeMixed(line.subarray(start, end)))) ? ok(end) : err('invalid float');
+  return Number.isFinite(Number(textIn(line, start, end))) ? ok(end) : err('invalid float');
 }
 
-function isExponent(byte: number): boolean {
+export function isExponent(byte: number): boolean {
   return byte === 0x65 || byte === 0x45;
 }
 
@@ -75,7 +81,7 @@ function isExponent(byte: number): boolean {
 export function scanBoolean(line: Uint8Array, start: number): Result<number, string> {
   let end = start;
   while (end < line.length && line[end] !== comma && line[end] !== space) end++;
-  return booleans.has(decodeMixed(line.subarray(start, end))) ? ok(end) : err('invalid boolean');
+  return booleans.has(textIn(line, start, end)) ? ok(end) : err('invalid boolean');
 }
 
 const booleans: ReadonlyMap<string, boolean> = new Map([
@@ -88,10 +94,14 @@ export function booleanOf(text: string): boolean | undefined {
 }
 
 /** Reads a value that `scanFields` has already validated. Returns undefined for an empty value, which is ignored. */
-export function readValue(bytes: Uint8Array): { type: FieldType; value: FieldValue } | undefined {
-  if (bytes.length === 0) return undefined;
-  const text = decodeMixed(bytes);
-  if (bytes[0] === quote) return { type: 'string', value: text.slice(1, -1).replaceAll(/\\(["\\])/g, '$1') };
+export function readValue(
+  line: Uint8Array,
+  start: number,
+  end: number,
+): { type: FieldType; value: FieldValue } | undefined {
+  if (end <= start) return undefined;
+  const text = textIn(line, start, end);
+  if (line[start] === quote) return { type: 'string', value: text.slice(1, -1).replaceAll(/\\(["\\])/g, '$1') };
   if (!'0123456789-.nNiI'.includes(text.charAt(0))) return { type: 'bool', value: booleans.get(text) ?? false };
   if (text.endsWith('i')) return { type: 'int', value: canonicalInt(BigInt(text.slice(0, -1))) };
   if (text.endsWith('u')) {

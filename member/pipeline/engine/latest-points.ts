@@ -1,10 +1,14 @@
 import { grown } from '../../base/values/grown.ts';
+import { remembered } from '../../base/values/remembered.ts';
 import type { TagTable } from '../../influx/tag-table.ts';
 import type { Cell, Column, ValueType } from '../../tick/lambda/column.ts';
 import type { KeptRows } from './result-rows.ts';
 import type { RowField, Rows } from './rows.ts';
 
-const initialCapacity = 16;
+/** V8 keeps arrays of up to this many numbers on its own heap, where they are cheap. */
+const initialCapacity = 8;
+/** Only so many of a table's banks are tried for new rows, so that ever new fields don't slow the search. */
+const recentBanks = 8;
 
 /**
  * Keeps the latest point of each group. Points are copied out of their block into this class's own columns, where each
@@ -12,7 +16,8 @@ const initialCapacity = 16;
  * for just a few rows.
  */
 export class LatestPoints {
-  private banks: Bank[] = [];
+  /** The banks of each table that were used last, the latest first. It is weak, because the parser discards its tables. */
+  private readonly banks = new WeakMap<TagTable, Bank[]>();
   /** Indexed by group number. */
   private readonly bankOf: (Bank | undefined)[] = [];
   /** Each group's row within its bank, indexed by group number. */
@@ -40,7 +45,9 @@ export class LatestPoints {
     if (bank === undefined) return;
     this.bankOf[group] = undefined;
     bank.free(this.places[group] ?? 0);
-    if (bank.isEmpty) this.banks = this.banks.filter((other) => other !== bank);
+    if (!bank.isWasted) return;
+    const others = this.banks.get(bank.tagTable)?.filter((other) => other !== bank);
+    this.banks.set(bank.tagTable, others ?? []);
   }
 
   private move(group: number, bank: Bank): void {
@@ -57,12 +64,13 @@ export class LatestPoints {
    * recently used bank is checked first.
    */
   private bankFor(rows: Rows): Bank {
-    const [latest] = this.banks;
-    if (latest?.takes(rows) === true) return latest;
-    const index = this.banks.findIndex((bank) => bank.takes(rows));
-    const bank = this.banks[index] ?? new Bank(rows);
-    if (index > 0) this.banks.splice(index, 1);
-    this.banks.unshift(bank);
+    const banks = remembered(this.banks, rows.tagTable, () => []);
+    const index = banks.findIndex((bank) => bank.takes(rows));
+    const bank = banks[index] ?? new Bank(rows);
+    if (index === 0) return bank;
+
+    if (index > 0) banks.splice(index, 1);
+    if (banks.unshift(bank) > recentBanks) banks.pop();
     return bank;
   }
 }
@@ -70,10 +78,12 @@ export class LatestPoints {
 /** Stores, in columns, points that share the same measurement, field names and field types. */
 class Bank {
   private readonly name: string;
-  private readonly tagTable: TagTable;
+  readonly tagTable: TagTable;
   private readonly columns: readonly LatestColumn[];
   private readonly freed: number[] = [];
   private used = 0;
+  /** What `rows` has returned since the last write. */
+  private view: KeptRows | undefined;
   private seconds = new Float64Array(initialCapacity);
   private nanos = new Int32Array(initialCapacity);
   private tagIds = new Uint32Array(initialCapacity);
@@ -84,12 +94,13 @@ class Bank {
     this.columns = like.fields.map(({ name, column }) => new LatestColumn(name, column.type));
   }
 
-  get isEmpty(): boolean {
-    return this.freed.length === this.used;
+  /** Whether it has grown, and is now empty. A small bank is worth keeping for the next such point. */
+  get isWasted(): boolean {
+    return this.freed.length === this.used && this.used > initialCapacity;
   }
 
-  takes({ name, tagTable, fields }: Rows): boolean {
-    if (name !== this.name || tagTable !== this.tagTable || fields.length !== this.columns.length) return false;
+  takes({ name, fields }: Rows): boolean {
+    if (name !== this.name || fields.length !== this.columns.length) return false;
     for (let i = 0; i < fields.length; i++) {
       const field = fields[i];
       const own = this.columns[i];
@@ -111,6 +122,7 @@ class Bank {
   }
 
   write(rows: Rows, rowOf: Int32Array, groups: Int32Array, count: number, places: Int32Array): void {
+    this.view = undefined;
     for (let i = 0; i < count; i++) {
       const group = groups[i] ?? 0;
       this.writeRow(places[group] ?? 0, rows, rowOf[group] ?? 0);
@@ -131,7 +143,8 @@ class Bank {
 
   rows(): KeptRows {
     const { name, tagTable, seconds, nanos, tagIds } = this;
-    return { name, tagTable, seconds, nanos, tagIds, fields: this.columns.map((column) => column.field()) };
+    this.view ??= { name, tagTable, seconds, nanos, tagIds, fields: this.columns.map((column) => column.field()) };
+    return this.view;
   }
 
   private grow(): void {

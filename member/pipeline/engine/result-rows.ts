@@ -3,24 +3,27 @@
  */
 import { present } from '../../base/errors/assert.ts';
 import { byteOrder } from '../../base/go/byte-order.ts';
+import { remembered } from '../../base/values/remembered.ts';
 import type { ResultRow, ResultValue } from '../../influx/result.ts';
+import type { Column } from '../../tick/lambda/column.ts';
 import type { Batch } from './batch.ts';
 import { isPresent, tagsAt, timeNsAt } from './rows.ts';
-import type { Rows } from './rows.ts';
+import type { RowField, Rows } from './rows.ts';
 
 /** The properties of `Rows` that are needed to build an InfluxQL result. */
 export type KeptRows = Pick<Rows, 'name' | 'seconds' | 'nanos' | 'tagTable' | 'tagIds' | 'fields'>;
 
 export function valueAt(rows: KeptRows, row: number, name: string): ResultValue | undefined {
-  for (const field of rows.fields) {
-    if (field.name !== name || !isPresent(field.column, row)) continue;
-    const { type } = field.column;
-    // A null value created by `join`.
-    if (type === 'missing') return null;
-    const value = field.column.values[row];
-    return typeof value === 'number' && (type === 'int' || type === 'duration') ? BigInt(value) : value;
-  }
+  for (const field of rows.fields)
+    if (field.name === name && isPresent(field.column, row)) return valueIn(field.column, row);
   return undefined;
+}
+
+function valueIn({ type, values }: Column, row: number): ResultValue {
+  // A null value created by `join`.
+  if (type === 'missing') return null;
+  const value = values[row] ?? null;
+  return typeof value === 'number' && (type === 'int' || type === 'duration') ? BigInt(value) : value;
 }
 
 export function fieldNames(rows: KeptRows, row: number): string[] {
@@ -28,14 +31,21 @@ export function fieldNames(rows: KeptRows, row: number): string[] {
 }
 
 export function pointRow(rows: KeptRows, row: number): ResultRow {
-  const names = fieldNames(rows, row).sort(byteOrder);
-  const values = names.map((name) => valueAt(rows, row, name) ?? null);
-  return {
-    name: rows.name,
-    tags: tagsAt(rows, row).toRecord(),
-    columns: ['time', ...names],
-    values: [[{ timeNs: timeNsAt(rows, row) }, ...values]],
-  };
+  const columns = ['time'];
+  const values: ResultValue[] = [{ timeNs: timeNsAt(rows, row) }];
+  for (const { name, column } of sortedFields(rows.fields)) {
+    if (!isPresent(column, row)) continue;
+    columns.push(name);
+    values.push(valueIn(column, row));
+  }
+  return { name: rows.name, tags: tagsAt(rows, row).toRecord(), columns, values: [values] };
+}
+
+/** Many rows share one list of fields, which is never changed. */
+const sorted = new WeakMap<readonly RowField[], readonly RowField[]>();
+
+function sortedFields(fields: readonly RowField[]): readonly RowField[] {
+  return remembered(sorted, fields, () => fields.toSorted((a, b) => byteOrder(a.name, b.name)));
 }
 
 /** The columns are the first point's fields, plus any of its tags that are not batch-level tags. */

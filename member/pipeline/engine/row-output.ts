@@ -58,7 +58,7 @@ export class RowOutput extends RowsCollector {
   rowWith(name: string, fields: FieldSource, database = '', retentionPolicy = ''): RowsBuilder {
     const open = this.builder;
     const isLike = open?.name === name && open.database === database && open.retentionPolicy === retentionPolicy;
-    if (isLike && fields.writeTo(open)) return open;
+    if (isLike && !open.isSparse && fields.writeTo(open)) return open;
     const made = this.begin({ name, database, retentionPolicy, tagTable: this.groups.tags });
     const isWritten = fields.writeTo(made);
     assert(isWritten, 'a row must fit into an empty block');

@@ -1,5 +1,6 @@
 import { grown } from '../../base/values/grown.ts';
 import { spend } from '../../base/cores/work.ts';
+import { leastDensity } from '../../influx/block.ts';
 import { ColumnBuilder } from '../../influx/column-builder.ts';
 import type { TagTable } from '../../influx/tag-table.ts';
 import type { Cell, Column, ValueType } from '../../tick/lambda/column.ts';
@@ -7,7 +8,7 @@ import { isPresent } from './rows.ts';
 import type { RowField, Rows } from './rows.ts';
 
 const initialCapacity = 16;
-/** The cost of a new column and of each cell, counted against the work limit (see `spend` in base/work.ts). */
+/** The cost of a new column and of each cell, counted against the work limit (see `spend` in base/cores/work.ts). */
 const columnWork = 3_000;
 const cellWork = 50;
 /** A row with more fields than this no longer fits the processor's cache, so each of its cells costs more. */
@@ -25,6 +26,7 @@ export class RowsBuilder {
   readonly retentionPolicy: string;
   readonly tagTable: TagTable;
   private capacity: number;
+  private valueCount = 0;
   private seconds: Float64Array;
   private nanos: Int32Array;
   private tagIds: Uint32Array;
@@ -43,6 +45,11 @@ export class RowsBuilder {
     this.groups = new Uint32Array(this.capacity);
   }
 
+  /** Whether its rows have so few fields in common that further rows belong in a new block. */
+  get isSparse(): boolean {
+    return this.valueCount < leastDensity * this.length * this.columns.size;
+  }
+
   /**
    * Sets a field of the next row. Call `addRow` to finish that row. Returns false if this field has a different type in
    * earlier rows.
@@ -54,6 +61,7 @@ export class RowsBuilder {
       column = new ColumnBuilder<ValueType>(type, this.capacity);
       this.columns.set(name, column);
     } else if (column.type !== type) return false;
+    this.valueCount++;
     if (typeof value === 'number') column.setNumber(this.length, value);
     else if (typeof value === 'bigint') column.setBigint(this.length, value);
     else column.setCell(this.length, value);

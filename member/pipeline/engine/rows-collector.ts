@@ -19,7 +19,7 @@ export class RowsCollector {
   }
 
   add(rows: Rows, row: number, group: number): void {
-    if (this.builder?.copyRow(rows, row, group) === true) return;
+    if (this.builder?.isSparse === false && this.builder.copyRow(rows, row, group)) return;
     const isCopied = this.begin(rows).copyRow(rows, row, group);
     assert(isCopied, 'a row must fit into an empty block');
   }
@@ -45,7 +45,8 @@ export class RowsCollector {
 
   protected begin(like: ConstructorParameters<typeof RowsBuilder>[0]): RowsBuilder {
     this.finishBuilder();
-    this.builder = new RowsBuilder(like, this.capacity);
+    // If each of many blocks had room for all rows, they would cost the square of their number.
+    this.builder = new RowsBuilder(like, this.finished.length === 0 ? this.capacity : undefined);
     return this.builder;
   }
 
