@@ -3,6 +3,7 @@
 //   npm run bench -- [--anchor PATH-TO-KAPACITORD] [--workload W1,W2,W3,W4b] [--runs 3] [--points N] [--json FILE]
 //                    [--member BUILT-KAPACITORD.JS] [--node-flags FLAGS] [--doc resources/docs/internals/performance.md]
 //   npm run bench -- --anchor PATH-TO-KAPACITORD --all --doc resources/docs/internals/performance.md
+//   npm run bench -- --anchor PATH-TO-KAPACITORD --wide [--seed N] [--only PATTERN] [--json FILE]
 //
 // With --anchor, the run ends with a table of all performance targets. --doc writes its figures into a document, between
 // two markers. --all runs every workload five times. The two servers take turns on the same two cores, each
@@ -42,6 +43,7 @@ if (!existsSync(program)) {
   console.error(`bench: ${program} does not exist; run "npm run build" first`);
   process.exit(2);
 }
+const isWide = args.includes('--wide');
 const all = args.indexOf('--all');
 if (all >= 0) args.splice(all, 1, '--workload', 'all', ...(args.includes('--runs') ? [] : ['--runs', '5']));
 const scratch = mkdtempSync(join(tmpdir(), 'kapacitor-bench-'));
@@ -104,16 +106,28 @@ const sides =
         member,
       ];
 const raw = join(scratch, 'report.json');
-const child = spawn(process.execPath, [bench, ...sides, ...args, '--json', raw], { stdio: 'inherit' });
+const words = isWide ? wideWords() : [bench, ...sides, ...args];
+const child = spawn(process.execPath, [...words, '--json', raw], { stdio: 'inherit' });
 child.on('exit', (code) => {
   if (existsSync(raw)) conclude(readFileSync(raw, 'utf8'));
   rmSync(scratch, { recursive: true, force: true });
   process.exitCode = code ?? 1;
 });
 
+/** Each server's `kapacitor` lies beside it. */
+function wideWords() {
+  const ours = `${quoted(process.execPath)} ${quoted(join(dirname(program), 'kapacitor.js'))}`;
+  const clients =
+    anchor === null
+      ? ['--a-client', ours]
+      : ['--a-client', quoted(join(dirname(anchor), 'kapacitor')), '--b-client', ours];
+  const main = join(root, '.tools/bench/wide/main.mjs');
+  return ['--import', 'tsx', main, ...sides, ...clients, ...args.filter((word) => word !== '--wide')];
+}
+
 function conclude(text) {
   if (jsonFile !== null) writeFileSync(jsonFile, text);
-  if (anchor === null) return;
+  if (anchor === null || isWide) return;
   const report = JSON.parse(text);
   console.log(`\n${reportOf(report)}`);
   if (document === null) return;

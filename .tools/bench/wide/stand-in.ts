@@ -1,0 +1,45 @@
+/** Stands in for InfluxDB and for receivers. It takes every post, and answers a query with one window of points. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { firstSecond } from './points.ts';
+
+export interface StandIn {
+  readonly url: string;
+  close(): void;
+}
+
+const pointsPerSeries = 20;
+
+/** The name of the query's measurement says how many series it has, as in `hosts200`. */
+function answerTo(query: string): string {
+  const hosts = Number(/hosts(\d+)/.exec(query)?.[1] ?? 0);
+  const series = Array.from({ length: hosts }, (_, host) => ({
+    name: 'm',
+    tags: { host: `h${host}` },
+    columns: ['time', 'v', 'w'],
+    values: Array.from({ length: pointsPerSeries }, (__, row) => [
+      new Date(1_000 * (firstSecond + row)).toISOString().replace('.000', ''),
+      ((host * 31 + row * 17) % 1_000) / 10,
+      row,
+    ]),
+  }));
+  return JSON.stringify({ results: [{ statement_id: 0, series }] });
+}
+
+export async function startStandIn(): Promise<StandIn> {
+  const server = createServer((request, response) => {
+    const chunks: Buffer[] = [];
+    request.on('data', (chunk: Buffer) => chunks.push(chunk));
+    request.on('end', () => {
+      response.setHeader('X-Influxdb-Version', '1.8.10');
+      if (request.url?.startsWith('/query') !== true) return void response.writeHead(204).end();
+      const answer = answerTo(request.url + Buffer.concat(chunks).toString());
+      response.writeHead(200, { 'Content-Type': 'application/json' }).end(`${answer}\n`);
+    });
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+
+  const address = server.address();
+  if (address === null || typeof address === 'string') throw new Error('the stand-in has no port');
+  return { url: `http://127.0.0.1:${address.port}`, close: () => server.close().closeAllConnections() };
+}
