@@ -116,6 +116,8 @@ test("a host's write visits only its own tasks, unless it lacks the tag", () => 
   expect(write('cpu,cpu=total,host=a v=1 1')).toEqual(['t0', 't3']);
   expect(write('cpu,cpu=cpu0,host=a v=1 1\nmem,host=a v=1 1')).toEqual(['t4']);
   expect(write('cpu,cpu=total v=1 1')).toEqual(['t0', 't1', 't2', 't3']);
+  // A name that is both a tag and a field is an error, wherever the condition has it.
+  expect(write('cpu,cpu=total,host=a,v=x v=1 1')).toEqual(['t0', 't1', 't2', 't3']);
 });
 
 test("a tag that only other tasks' points have had doesn't count as never found", () => {

@@ -63,13 +63,17 @@ function addToFamily(families: Readers['families'], { values, ...shape }: TagFil
 
 /** Returns false if some point must reach the whole family, because it may make their filters fail. */
 function narrow(family: Family, block: Block, take: (positions: readonly number[] | undefined) => void): boolean {
-  const { tags, guards, names, all, byValues } = family;
+  const { tags, guards, names, others, all, byValues } = family;
   if (all.length < leastFamily || block.fields.some(({ name }) => names.includes(name))) return false;
   const columns = [...tags, ...guards].map((tag) => block.tagTable.valuesBySet(tag));
+  const ofFields = block.fields.flatMap(({ name }) =>
+    others.includes(name) ? [block.tagTable.valuesBySet(name)] : [],
+  );
   const [keyed, seen] = [columns.slice(0, tags.length), new Set<string>()];
   for (let row = 0; row < block.length; row++) {
     const set = block.tagIds[row] ?? 0;
     if (columns.some((values) => values[set] === undefined)) return false;
+    if (ofFields.some((values) => values[set] !== undefined)) return false;
     seen.add(keyed.length === 1 ? (keyed[0]?.[set] ?? '') : keyOf(keyed.map((values) => values[set] ?? '')));
   }
   for (const key of seen) take(byValues.get(key));

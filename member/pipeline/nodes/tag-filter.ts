@@ -1,9 +1,10 @@
 /** Finds the values that the condition of a `from` node demands of tags. */
 import type { Node } from '../../tick/syntax/node.ts';
+import { partsOf } from '../graph/node-lambdas.ts';
 
 /**
  * A point fails the node's condition, without an error or a change of state, if it has all `tags` and `guards`, has no field
- * with one of the `names`, and its values of `tags` are not among `values`.
+ * with one of the `names`, has none of the `others` both as a tag and as a field, and its values of `tags` are not among `values`.
  */
 export interface TagFilter {
   readonly tags: readonly string[];
@@ -11,6 +12,8 @@ export interface TagFilter {
   readonly values: readonly string[];
   readonly guards: readonly string[];
   readonly names: readonly string[];
+  /** The names that only the rest of the condition has. */
+  readonly others: readonly string[];
 }
 
 /** A line break can't be in a tag's value. Even if it were, a task would only get a point too many. */
@@ -32,8 +35,8 @@ export function filterOf(expression: Node): TagFilter | undefined {
     if (!comparisons.every((one) => one !== undefined)) break;
     for (const { name } of comparisons) compared.add(name);
     const values = comparisons.flatMap(({ value }) => value ?? []);
-    const [name = '', ...others] = new Set(comparisons.map((one) => one.name));
-    const isDemand = values.length === comparisons.length && others.length === 0 && !demands.has(name);
+    const [name = '', ...more] = new Set(comparisons.map((one) => one.name));
+    const isDemand = values.length === comparisons.length && more.length === 0 && !demands.has(name);
     if (!isDemand || combinations * values.length > mostValues) continue;
     demands.set(name, values);
     combinations *= values.length;
@@ -45,7 +48,9 @@ export function filterOf(expression: Node): TagFilter | undefined {
     [[]],
   );
   const guards = [...compared].filter((name) => !demands.has(name)).sort();
-  return { tags, values: [...new Set(values.map(keyOf))], guards, names: [...compared].sort() };
+  const named = new Set(partsOf(expression).flatMap((part) => (part.kind === 'reference' ? [part.name] : [])));
+  const others = [...named].filter((name) => !compared.has(name)).sort();
+  return { tags, values: [...new Set(values.map(keyOf))], guards, names: [...compared].sort(), others };
 }
 
 function operandsOf(node: Node, operator: 'AND' | 'OR'): readonly Node[] {
