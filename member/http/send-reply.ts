@@ -112,7 +112,7 @@ class Slicer {
 
 async function* slicesOf({ first, rest }: Body): AsyncGenerator<string | Uint8Array> {
   yield first;
-  while (rest?.isDone === false) yield await rest.next();
+  if (rest !== undefined) while (!rest.isDone) yield await rest.next();
 }
 
 async function stream(

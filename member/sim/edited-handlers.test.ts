@@ -26,7 +26,7 @@ async function open(count: number, first: string, sharing = [0, 1, 2]) {
       cluster.world.receiver.faults.add({ mode, member: null, handler: null, url: `http://${host}` }),
     got: (host: string) =>
       cluster.deliveries.filter(({ url }) => url === `http://${host}`).map(({ event }) => event.level),
-    async edit(hosts: string, value: number, apartSeconds = 0, firstMember = 0) {
+    edit: async (hosts: string, value: number, apartSeconds = 0, firstMember = 0) => {
       for (let step = 0; step < count; step++) {
         cluster.define('t', script(hosts), [(firstMember + step) % count]);
         await bench.feed(apartSeconds, { a: value });
@@ -57,7 +57,7 @@ describe.for([1, 3])('with %i members', (count) => {
     await bench.feed(40, { a: critical });
 
     expect(got('a')).toEqual(['CRITICAL']);
-    if (before.split(' ').includes('b')) expect(got('b')).toEqual(['CRITICAL']);
+    expect(got('b')).toEqual(`${before} ${after}`.split(' ').includes('b') ? ['CRITICAL'] : []);
     expect(cluster.member(0).topics.firing()).toMatchObject([{ delivery: 'delivered' }]);
   });
 

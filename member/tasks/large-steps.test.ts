@@ -52,10 +52,10 @@ function running(script: string): TaskRunner {
   return runner;
 }
 
-function expectResults(runner: TaskRunner): void {
-  expect(runner.takeFailures()).toEqual([]);
-  expect(runner.stats('t')?.nodes.at(-1)?.values['collected']).toBeGreaterThan(0);
-}
+const outcomeOf = (runner: TaskRunner) => ({
+  failures: runner.takeFailures(),
+  hasResults: Number(runner.stats('t')?.nodes.at(-1)?.values['collected']) > 0,
+});
 
 test.each(Object.entries(large))('%s', (_, [script, writes]) => {
   const [runner, parser] = [running(script), new LineProtocolParser()];
@@ -65,7 +65,7 @@ test.each(Object.entries(large))('%s', (_, [script, writes]) => {
     if (!body.ok) throw new Error(body.error);
     runner.deliver('t', body.value);
   }
-  expectResults(runner);
+  expect(outcomeOf(runner)).toEqual({ failures: [], hasResults: true });
 });
 
 test('a large answer to a query', () => {
@@ -75,5 +75,5 @@ test('a large answer to a query', () => {
   const fields = Array.from({ length: 600 }, (_, k) => ({ name: `f${k}`, values }));
   for (const timeNs of [1n, 2n])
     runner.deliverBatch('t', 0, { name: 'm', tags: {}, byName: false, timeNs, timesNs, fields });
-  expectResults(runner);
+  expect(outcomeOf(runner)).toEqual({ failures: [], hasResults: true });
 });

@@ -62,7 +62,7 @@ test('keeps a huge plan within what GitHub shows, with the blocked change first'
     topic: null,
     state: 'new',
     risk: null,
-    checks: [{ result: at === 599 ? 'error' : 'note', text: 'ä'.repeat(1_000) }],
+    checks: [{ result: at === 599 ? 'error' : 'note', text: 'ä'.repeat(1_000) + at }],
     diffs: [{ members: ['a'], before: '', after: 'stream' }],
   }));
   const text = planText(

@@ -32,10 +32,8 @@ test('a float with an exponent is read exactly, or refused if it is too large', 
   const property = fc.property(fc.tuple(...parts), (texts) => {
     const text = texts.join('');
     const parsed = parse(`m v=${text},w=1 1`);
-    const expected = Number.isFinite(Number(text))
-      ? [{ v: Number(text), w: 1 }]
-      : expect.stringContaining('invalid float');
-    expect(parsed.ok ? fieldsIn(parsed.value) : parsed.error).toEqual(expected);
+    const expected = Number.isFinite(Number(text)) ? [{ v: Number(text), w: 1 }] : ['invalid float'];
+    expect(parsed.ok ? fieldsIn(parsed.value) : [.../invalid float/.exec(parsed.error)]).toEqual(expected);
   });
   fc.assert(property, { numRuns: 3_000 });
 });

@@ -31,7 +31,7 @@ test("a task's edges begin before its source, and have the same names as in 1.5.
     ],
     loadErrors: () => 0,
   });
-  const edges = statistics.filter(({ name }) => name === 'edges');
+  const edges = [...statistics].filter(({ name }) => name === 'edges');
   const told = edges.map(({ tags, values }) => `${tags['parent']} -> ${tags['child']} ${values['collected']}`);
   expect(told).toEqual([
     'write_points -> stream 5',

@@ -154,6 +154,13 @@ function affectedText(tasks: readonly string[] | null): string {
   return tasks.length === 0 ? 'No other rule uses them.' : `This also changes where the alerts of ${listed(tasks)} go.`;
 }
 
-function Unread({ why, again }: { readonly why: string; readonly again: () => void }): ReactElement {
-  return <ErrorPanel title="The destinations could not be read." original={why} onRetry={again} className="p-0!" />;
+function Unread({ why, again }: { readonly why: string; readonly again: () => Promise<void> }): ReactElement {
+  return (
+    <ErrorPanel
+      title="The destinations could not be read."
+      original={why}
+      onRetry={() => void again()}
+      className="p-0!"
+    />
+  );
 }
