@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import net from 'node:net';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { now, sleep } from './clock.mjs';
 
 class Conn {
@@ -99,7 +99,7 @@ export class Server {
   head(method, path, len, headers = {}) {
     const more = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
     return Buffer.from(
-      `${method} ${this.base}${path} HTTP/1.1\r\nHost: ${this.host}:${this.port}\r\n${more.join('')}${len === undefined ? '' : `Content-Type: ${path.startsWith('/write') ? 'text/plain' : 'application/json'}\r\nContent-Length: ${len}\r\n`}\r\n`,
+      `${method} ${posix.join(this.base, path)} HTTP/1.1\r\nHost: ${this.host}:${this.port}\r\n${more.join('')}${len === undefined ? '' : `Content-Type: ${path.startsWith('/write') ? 'text/plain' : 'application/json'}\r\nContent-Length: ${len}\r\n`}\r\n`,
       'latin1',
     );
   }

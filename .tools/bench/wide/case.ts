@@ -20,6 +20,8 @@ export interface Setting {
   readonly standIn: string;
   /** A folder that the servers can read. */
   readonly folder: string;
+  /** A free port, for a listener in the case's `config`. */
+  readonly port: number;
 }
 
 export interface Work {
@@ -33,6 +35,8 @@ export interface WideCase {
   readonly name: string;
   /** True if the original lacks the feature. */
   readonly isOursOnly?: boolean;
+  /** Sections that are added to the server's configuration file. */
+  readonly config?: ((setting: Pick<Setting, 'standIn' | 'port'>) => string) | undefined;
   /** It is called on one server for a warm-up, and then for each size. */
   prepare(setting: Setting): Promise<Work>;
 }

@@ -5,8 +5,8 @@ import { nodeCases } from './node-cases.ts';
 import { queryCases } from './query-cases.ts';
 import { tableOf } from './table.ts';
 
-/** These wait for another program, which would be all that is timed. */
-const untimed = ['ec2Autoscale', 'k8sAutoscale', 'queryFlux', 'swarmAutoscale'];
+/** In the original, it can reach only Amazon. It shares all but its client with the other autoscalers. */
+const untimed = ['ec2Autoscale'];
 
 test('every node has a case', () => {
   const parents = ['stream|from()', 'stream|from()|window()', 'batch'];

@@ -43,6 +43,21 @@ const handlers = each(20, ({ subject, standIn }, id) =>
 const topics = each(20, ({ subject, standIn }, id) =>
   subject.call('POST', `/alerts/topics/${id}/handlers`, { id, kind: 'post', options: { url: standIn } }),
 );
+const silences = each(20, ({ subject }, id) =>
+  subject.call('POST', '/alerts/silences', { match: { id }, for: '1h', reason: 'a test' }),
+);
+const users = each(2, ({ subject }, name) =>
+  subject.call('POST', '/users', { name, password: 'a long password', type: 'normal', permissions: ['api'] }),
+);
+const query = 'SELECT v FROM "bench"."autogen".hosts1';
+const recordings = each(10, async ({ subject }, id) =>
+  subject.call('POST', '/recordings/query', { id, type: 'batch', query }),
+);
+const replays = each(10, async ({ subject }, id) => {
+  const script = `batch|query('${query}').period(20s).every(20s)|httpOut('out')`;
+  await subject.call('POST', '/tasks', { id, type: 'batch', dbrps, script });
+  await subject.call('POST', '/replays/query', { id, task: id, query, 'recording-time': true });
+});
 const events = written(
   100,
   `stream|from().groupBy('host')|alert().id('{{ index .Tags "host" }}').crit(lambda: TRUE).stateChangesOnly().topic('t')`,
@@ -70,6 +85,18 @@ const listings: Readonly<Record<string, Listing>> = {
   'route: events': { stock: events, ask: '/alerts/topics/t/events', item: hostNames },
   'route: httpOut': { stock: groups, ask: '/tasks/one/out', item: hostNames },
   'route: debug/vars': { stock: tasks, ask: '/debug/vars', item: ids },
+  'route: recordings': { stock: recordings, ask: '/recordings?limit=1000', item: ids },
+  'route: replays': { stock: replays, ask: '/replays?limit=1000', item: ids },
+  'route: stores': { stock: tasks, ask: '/storage/stores', item: ids },
+  'route: users': { stock: users, ask: '/users', item: ids, isOursOnly: true },
+  'route: silences': { stock: silences, ask: '/alerts/silences', item: ids, isOursOnly: true },
+  'route: firing': { stock: events, ask: '/alerts/firing', item: hostNames, isOursOnly: true },
+  'route: history': { stock: events, ask: '/alerts/history', item: hostNames, isOursOnly: true },
+  'route: history, summed up': { stock: events, ask: '/alerts/history/summary', item: /"one"/g, isOursOnly: true },
+  'route: cluster': { stock: tasks, ask: '/cluster', item: /localhost/g, isOursOnly: true },
+  'route: cluster events': { stock: tasks, ask: '/cluster/events', item: /events/g, isOursOnly: true },
+  'route: cluster topics': { stock: topics, ask: '/cluster/topics', item: ids, isOursOnly: true },
+  'route: metrics': { stock: tasks, ask: '/../../metrics', item: ids, isOursOnly: true },
   'route: config': { stock: tasks, ask: '/config/slack', item: ids },
   'route: service tests': { stock: tasks, ask: '/service-tests?pattern=s*', item: ids },
   'command: list tasks': { stock: tasks, ask: ['list', 'tasks'], item: ids },

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual, parseArgs, promisify } from 'node:util';
+import { freePorts } from '../../../member/io/testing/free-ports.ts';
 import { sleep } from '../clock.mjs';
 import { Server } from '../server.mjs';
 import { memMiB, resetPeak } from '../usage.mjs';
@@ -12,6 +13,7 @@ import { inputCases } from './input-cases.ts';
 import { listingCases } from './listing-cases.ts';
 import { nodeCases } from './node-cases.ts';
 import { queryCases } from './query-cases.ts';
+import { socketCases } from './socket-cases.ts';
 import { startStandIn } from './stand-in.ts';
 import { rowOf, tableOf } from './table.ts';
 
@@ -82,8 +84,15 @@ function subjectOf(server, client, connection) {
 /** Runs a case at each size on a fresh server. */
 async function measure(one, side, standIn) {
   const influx = `KAPACITOR_INFLUXDB_0_ENABLED=true KAPACITOR_INFLUXDB_0_URLS_0=${standIn} KAPACITOR_INFLUXDB_0_DISABLE_SUBSCRIPTIONS=true`;
-  const server = new Server(side, options[side], `${influx} ${options[`${side}-cmd`]}`);
   const scratch = mkdtempSync(join(tmpdir(), 'kapacitor-wide-'));
+  const [port] = await freePorts(1);
+  const [program, common] = options[`${side}-cmd`].split(' -config ');
+  const config = join(scratch, 'kapacitor.conf');
+  writeFileSync(
+    config,
+    `${readFileSync(common.replaceAll("'", ''), 'utf8')}\n${one.config?.({ standIn, port }) ?? ''}\n`,
+  );
+  const server = new Server(side, options[side], `${influx} ${program} -config '${config}'`);
   const folder = join(scratch, 'files');
   mkdirSync(folder);
   try {
@@ -91,7 +100,7 @@ async function measure(one, side, standIn) {
     const subject = subjectOf(server, options[`${side}-client`], await server.conn());
     const measured = [];
     for (const scale of [warmUpScale, ...scales]) {
-      const work = await one.prepare({ subject, scale, seed, standIn, folder });
+      const work = await one.prepare({ subject, scale, seed, standIn, folder, port });
       await subject.rest();
       resetPeak(server.pid);
       const startMs = subject.cpuMs();
@@ -125,7 +134,7 @@ async function outcomeOf(one, standIn) {
   }
 }
 
-const cases = [...inputCases, ...nodeCases, ...queryCases, ...listingCases, ...functionCases];
+const cases = [...inputCases, ...socketCases, ...nodeCases, ...queryCases, ...listingCases, ...functionCases];
 const standIn = await startStandIn();
 const outcomes = [];
 for (const one of cases.filter(({ name }) => only.test(name))) {

@@ -68,6 +68,16 @@ const nodes: Readonly<Record<string, TaskCase | string>> = {
     hasOutput: false,
     hosts: 4,
   },
+  k8sAutoscale: {
+    script: `${hosts}|k8sAutoscale().cluster('c').resourceNameTag('host').replicas(lambda: int("v" / 1000.0) + 1)`,
+    config: ({ standIn }) => `[[kubernetes]]\nenabled = true\nid = "c"\napi-servers = ["${standIn}"]\nnamespace = "n"`,
+    hosts: 50,
+  },
+  swarmAutoscale: {
+    script: `${hosts}|swarmAutoscale().cluster('c').serviceNameTag('host').replicas(lambda: int("v" / 1000.0) + 1)`,
+    config: ({ standIn }) => `[[swarm]]\nenabled = true\nid = "c"\nservers = ["${standIn}"]`,
+    hosts: 50,
+  },
   log: `${hosts}|log()`,
   sample: `${hosts}|sample(3)`,
   shift: `${hosts}|shift(5m)`,

@@ -17,10 +17,19 @@ async function finish(subject: Subject, path: string): Promise<void> {
   }
 }
 
-function caseOf(name: string, run: (subject: Subject, id: string) => Promise<void>): WideCase {
+const influxQl = (name: string): string =>
+  `query('SELECT v, w FROM "bench"."autogen".${name}').period(20s).groupBy('host')`;
+const flux = (name: string): string => `queryFlux('from(bucket: "${name}") |> range(start: -20s)').period(20s)`;
+
+async function replay(subject: Subject, id: string): Promise<void> {
+  await subject.call('POST', '/replays/batch', { id, task: id, ...range, 'recording-time': true });
+  await finish(subject, `/replays/${id}`);
+}
+
+function caseOf(name: string, run: typeof replay, queryOf = influxQl): WideCase {
   async function prepare({ subject, scale }: Setting) {
     const id = `size-${scale}`;
-    const query = `query('SELECT v, w FROM "bench"."autogen".hosts${hosts * scale}').period(20s).every(20s).groupBy('host')`;
+    const query = `${queryOf(`hosts${hosts * scale}`)}.every(20s)`;
     await subject.call('POST', '/tasks', {
       id,
       type: 'batch',
@@ -29,14 +38,12 @@ function caseOf(name: string, run: (subject: Subject, id: string) => Promise<voi
     });
     return { perform: () => run(subject, id), result: () => Promise.resolve(null) };
   }
-  return { name, prepare };
+  return { name, isOursOnly: queryOf === flux, prepare };
 }
 
 export const queryCases: readonly WideCase[] = [
-  caseOf('node: query', async (subject, id) => {
-    await subject.call('POST', '/replays/batch', { id, task: id, ...range, 'recording-time': true });
-    await finish(subject, `/replays/${id}`);
-  }),
+  caseOf('node: query', replay),
+  caseOf('node: queryFlux', replay, flux),
   caseOf('input: a recording of batches, and its replay', async (subject, id) => {
     await subject.call('POST', '/recordings/batch', { id, task: id, ...range });
     await finish(subject, `/recordings/${id}`);

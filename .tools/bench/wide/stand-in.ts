@@ -1,4 +1,4 @@
-/** Stands in for InfluxDB and for receivers. It takes every post, and answers a query with one window of points. */
+/** Stands in for InfluxDB, receivers and autoscaled clusters. It takes every post, and answers a query with one window of points. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { firstSecond } from './points.ts';
@@ -9,11 +9,33 @@ export interface StandIn {
 }
 
 const pointsPerSeries = 20;
+/** One replica, as Kubernetes and Swarm say it. */
+const scales = [
+  { path: '/apis/', answer: { metadata: { name: 'x' }, spec: { replicas: 1 } } },
+  { path: '/v1.30/', answer: { ID: 'x', Version: { Index: 1 }, Spec: { Mode: { Replicated: { Replicas: 1 } } } } },
+];
 
 /** The name of the query's measurement says how many series it has, as in `hosts200`. */
 function answerTo(query: string): string {
+  return JSON.stringify({ results: [{ statement_id: 0, series: seriesOf(query) }] });
+}
+
+function fluxAnswerTo(query: string): string {
+  const head = [
+    '#datatype,string,long,dateTime:RFC3339,double,long,string',
+    '#group,false,false,false,false,false,true',
+    '#default,_result,,,,,',
+    ',result,table,_time,v,w,host',
+  ];
+  const rows = seriesOf(query).flatMap(({ tags, values }, table) =>
+    values.map((row) => `,,${table},${row.join()},${tags.host}`),
+  );
+  return `${[...head, ...rows].join('\r\n')}\r\n`;
+}
+
+function seriesOf(query: string) {
   const hosts = Number(/hosts(\d+)/.exec(query)?.[1] ?? 0);
-  const series = Array.from({ length: hosts }, (_, host) => ({
+  return Array.from({ length: hosts }, (_, host) => ({
     name: 'm',
     tags: { host: `h${host}` },
     columns: ['time', 'v', 'w'],
@@ -23,7 +45,6 @@ function answerTo(query: string): string {
       row,
     ]),
   }));
-  return JSON.stringify({ results: [{ statement_id: 0, series }] });
 }
 
 export async function startStandIn(): Promise<StandIn> {
@@ -32,6 +53,12 @@ export async function startStandIn(): Promise<StandIn> {
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
     request.on('end', () => {
       response.setHeader('X-Influxdb-Version', '1.8.10');
+      const scale = scales.find(({ path }) => request.url?.startsWith(path));
+      if (scale !== undefined) return void response.end(JSON.stringify(scale.answer));
+      if (request.url?.startsWith('/api/v2/query') === true)
+        return void response
+          .writeHead(200, { 'Content-Type': 'text/csv' })
+          .end(fluxAnswerTo(Buffer.concat(chunks).toString()));
       if (request.url?.startsWith('/query') !== true) return void response.writeHead(204).end();
       const answer = answerTo(request.url + Buffer.concat(chunks).toString());
       response.writeHead(200, { 'Content-Type': 'application/json' }).end(`${answer}\n`);

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { dbrps, type Setting, type Subject, type WideCase } from './case.ts';
 import { bodiesOf, usual, type Shape } from './points.ts';
 
-export interface TaskCase extends Partial<Shape> {
+export interface TaskCase extends Partial<Shape>, Pick<WideCase, 'config'> {
   /** `|httpOut('out')` is added. */
   readonly script: string | ((setting: Setting) => string);
   readonly isOursOnly?: boolean;
@@ -14,6 +14,8 @@ export interface TaskCase extends Partial<Shape> {
   readonly hasOutput?: boolean;
   readonly isGzipped?: boolean;
   readonly isRefused?: boolean;
+  /** Takes the place of the writes over HTTP. */
+  readonly send?: (setting: Setting, bodies: readonly Buffer[]) => Promise<void>;
 }
 
 const shownTask = z.object({
@@ -36,6 +38,7 @@ export function taskCase(name: string, options: TaskCase): WideCase {
 
     return {
       async perform() {
+        if (options.send !== undefined) return options.send(setting, bodies);
         for (const body of bodies) {
           const status = await subject.write(body, isGzipped ? { 'Content-Encoding': 'gzip' } : {});
           if (status !== (isRefused ? 400 : 204)) throw new Error(`a write got the status ${status}`);
@@ -50,7 +53,7 @@ export function taskCase(name: string, options: TaskCase): WideCase {
     };
   }
 
-  return { name, isOursOnly: options.isOursOnly === true, prepare };
+  return { name, isOursOnly: options.isOursOnly === true, config: options.config, prepare };
 }
 
 async function collectedBy(subject: Subject, id: string): Promise<string[]> {
