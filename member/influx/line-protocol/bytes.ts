@@ -22,6 +22,11 @@ export function isBlank(byte: number | undefined): boolean {
   return byte === space || byte === 0x09 || byte === 0;
 }
 
+/** A backslash before one of these makes it part of a name. */
+export function isSeparator(byte: number | undefined): boolean {
+  return byte === space || byte === comma || byte === equals;
+}
+
 const plainBytes = new Uint8Array(256).map((_, byte) =>
   Number(byte > space && ![comma, equals, quote, backslash].includes(byte)),
 );
@@ -35,6 +40,13 @@ export function plainEnd(buffer: Uint8Array, start: number): number {
   return i;
 }
 
+/** Like `plainEnd`, but it goes past escaped separators. */
+export function nameEnd(buffer: Uint8Array, start: number): number {
+  let end = plainEnd(buffer, start);
+  while (buffer[end] === backslash && isSeparator(buffer[end + 1])) end = plainEnd(buffer, end + 2);
+  return end;
+}
+
 export function digitsEnd(buffer: Uint8Array, start: number): number {
   const { length } = buffer;
   let i = start;
@@ -42,12 +54,12 @@ export function digitsEnd(buffer: Uint8Array, start: number): number {
   return i;
 }
 
-/** The index of the quote that ends a string, or -1 if a backslash or the buffer's end comes first. */
-export function plainStringEnd(buffer: Uint8Array, start: number): number {
+/** The index of the quote that ends a string, or -1 if the buffer's end comes first. */
+export function stringEnd(buffer: Uint8Array, start: number): number {
   for (let i = start; i < buffer.length; i++) {
     const byte = buffer[i];
     if (byte === quote) return i;
-    if (byte === backslash) break;
+    if (byte === backslash) i++;
   }
   return -1;
 }

@@ -12,19 +12,20 @@ import {
   letterI,
   letterU,
   minus,
+  nameEnd,
   newline,
   plainEnd,
-  plainStringEnd,
   plus,
   quote,
   space,
+  stringEnd,
 } from './bytes.ts';
 import { longDecimal, powersOfTen } from './long-decimal.ts';
 import type { Measurement } from './measurement.ts';
 import { RecentTexts } from './recent-texts.ts';
 import { areSame, viewOf } from './same-bytes.ts';
 import { autoRangeSeconds, defaultTime, type PointTime, type ReadPrecision } from './scan-time.ts';
-import { booleanOf, isExponent } from './scan-value.ts';
+import { booleanOf, isExponent, unescapeString } from './scan-value.ts';
 
 const leastAutoSeconds = autoRangeSeconds / 1_000;
 /** Numbers from here on are near the limit of 64 bits or above it. The slow path checks their range. */
@@ -110,11 +111,11 @@ export class LineCursor {
       }
     }
     // Telegraf writes a measurement's fields in a different order each time.
-    const end = plainEnd(buffer, position);
+    const end = nameEnd(buffer, position);
     this.position = end + 1;
     if (buffer[end] !== equals || end === position) return -1;
     const known = measurement.findField(view, position, end);
-    return known >= 0 ? known : this.fieldOf(measurement, this.texts.read(buffer, position, end));
+    return known >= 0 ? known : this.fieldOf(measurement, this.texts.read(buffer, position, end).replaceAll('\\', ''));
   }
 
   /** Reads a number. An `i` or `u` suffix marks an integer. */
@@ -174,11 +175,11 @@ export class LineCursor {
   private readString(builder: BlockBuilder, field: number): boolean {
     const buffer = this.buffer;
     const start = this.position + 1;
-    const i = plainStringEnd(buffer, start);
+    const i = stringEnd(buffer, start);
     if (i < 0) return false;
     const column = builder.column(field, 'string');
     if (column === undefined) return false;
-    column.setCell(builder.rows, this.texts.read(buffer, start, i));
+    column.setCell(builder.rows, unescapeString(this.texts.read(buffer, start, i)));
     this.position = i + 1;
     return true;
   }

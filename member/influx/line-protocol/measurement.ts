@@ -6,7 +6,7 @@ import type { SeriesTable } from './series-table.ts';
 /** The name of a field in a measurement. It is also stored as bytes, so the parser can compare it quickly. */
 export interface KnownField {
   readonly name: string;
-  /** Where the name's bytes are in the measurement's `names`. The length is 0 if the name needs escaping. */
+  /** Where the name's bytes are in the measurement's `names`. The length is 0 if only the slow path can read it. */
   readonly start: number;
   readonly length: number;
 }
@@ -31,7 +31,7 @@ export class Measurement {
   private nameBytes = noNames;
   private usedBytes = 0;
   private readonly indexes = new Map<string, number>();
-  /** An open-addressing hash table of the indexes of the fields whose names need no escaping. -1 marks a free slot. */
+  /** An open-addressing hash table of the indexes of the fields whose bytes are kept. -1 marks a free slot. */
   private slots = [-1];
 
   constructor(name: string) {
@@ -58,7 +58,7 @@ export class Measurement {
   addField(name: string): number {
     const index = this.fields.length;
     const start = this.usedBytes;
-    if (plainName.test(name)) this.keepBytes(name);
+    if (plainName.test(name)) this.keepBytes(name.replaceAll(/[ ,=]/g, '\\$&'));
     this.fields.push({ name, start, length: this.usedBytes - start });
     this.indexes.set(name, index);
     if (4 * this.fields.length > this.slots.length) {
@@ -89,5 +89,5 @@ export class Measurement {
   }
 }
 
-/** Matches a name with no control character, space, comma, equals sign, quote or backslash. */
-const plainName = /^[!#-+\--<>-[\]-~\u0080-\uffff]+$/;
+/** Matches a name with no control character, quote or backslash. */
+const plainName = /^[ !#-[\]-~\u0080-\uffff]+$/;

@@ -378,8 +378,10 @@ describe('the fast reader gives the same results as the complete one', () => {
     );
   });
 
-  test('for a line of Telegraf with a few wrong bytes, whether or not it is read', () => {
-    const usual = 'm,a=1,ab=2,b=3 v=15.093066022591781,s="x y",b=t,i=-922337203685477580i,u=7u 1700000000\n';
+  test.for([
+    'm,a=1,ab=2,b=3 v=15.093066022591781,s="x y",b=t,i=-922337203685477580i,u=7u 1700000000\n',
+    `${String.raw`m a\ b\,=1,\=c\ ="C:\\x \"y\" \z",d\\=2 1`}\n`,
+  ])('for a line like %j with a few wrong bytes, whether or not it is read', (usual) => {
     const edit = fc.tuple(fc.nat(usual.length), fc.nat(1), fc.constantFrom('', ...' ,="\\\n\r\t.-#09abeiu'.split('')));
     fc.assert(
       fc.property(fc.array(fc.noBias(edit), { minLength: 1, maxLength: 3 }), (edits) => {

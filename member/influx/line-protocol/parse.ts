@@ -3,7 +3,7 @@
  * per point.
  *
  * A `LineProtocolParser` lasts for the member's lifetime and caches the series and field names that it has seen.
- * Typical lines are read in a single pass. Any other line (with escapes, quotes in names or
+ * Typical lines are read in a single pass. Any other line (with unusual escapes, quotes in names or
  * errors) is reread from the start by `scan-line.ts`, which implements all the rules of Kapacitor 1.5.4.
  * Unlike 1.5.4, the parser also accepts CRLF, byte order marks, UTF-16 and Windows-1252.
  */
@@ -22,6 +22,7 @@ import {
   equals,
   hash,
   isBlank,
+  isSeparator,
   maxPlainKeyLength,
   newline,
   plainEnd,
@@ -48,6 +49,19 @@ export interface ParseRequest {
   readonly isRead?: (measurement: string) => boolean;
 }
 
+export interface InvalidLine {
+  /** 1-based. */
+  readonly number: number;
+  /** Its place in the body. */
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+  readonly reason: string;
+}
+
+/** Returns whether to read on. */
+type OnInvalid = (line: InvalidLine) => boolean;
+
 /** One measurement's share of what is being parsed. */
 interface Share extends BlockSource {
   readonly isRead: boolean;
@@ -62,7 +76,7 @@ interface Share extends BlockSource {
 
 /** How many bytes of an invalid line are quoted in the error response. */
 const quotedLineLimit = 16_384;
-/** Parsing stops once the error messages for one request body reach this total length. */
+/** The error for one request body names no more lines once it is this long. */
 const errorsLimit = 262_144;
 /** A block has a little more room than it is expected to need, because growing copies every column. */
 const spareRows = 1.05;
@@ -81,6 +95,7 @@ export class LineProtocolParser {
   private rowCount = 0;
   private errors: string[] = [];
   private errorsLength = 0;
+  private onInvalid: OnInvalid | undefined;
   private readonly allowance = new Allowance();
   /** True if a measurement has so many fields that the next request body must start with an empty cache. */
   private isTooWide = false;
@@ -104,15 +119,20 @@ export class LineProtocolParser {
 
   /**
    * Returns all points in a body. If any line is invalid, no points are returned, and the error has one message for
-   * each invalid line: `unable to parse 'LINE': REASON`.
+   * each invalid line: `unable to parse 'LINE': REASON`. Without `onInvalid`, reading stops when the error is full.
    */
-  parse(body: Uint8Array, request: ParseRequest): Result<WriteBody, string> {
-    return this.parseTogether([body], request);
+  parse(body: Uint8Array, request: ParseRequest, onInvalid?: OnInvalid): Result<WriteBody, string> {
+    return this.parseTogether([body], request, onInvalid);
   }
 
   /** Like `parse`, for several bodies whose points share blocks. No line continues from one body into the next. */
-  parseTogether(bodies: readonly Uint8Array[], request: ParseRequest): Result<WriteBody, string> {
+  parseTogether(
+    bodies: readonly Uint8Array[],
+    request: ParseRequest,
+    onInvalid?: OnInvalid,
+  ): Result<WriteBody, string> {
     this.begin(bodies, request);
+    this.onInvalid = onInvalid;
     try {
       for (const body of bodies) this.readLines(withoutUtf16(body));
     } catch (error) {
@@ -129,10 +149,10 @@ export class LineProtocolParser {
     // The last body's series may have overflowed, while this one's are cached.
     if (this.previous !== undefined)
       for (const share of this.shares.values()) this.changeTable(share, share.measurement.series ?? share.table);
-    while (cursor.position < length) {
+    for (let number = 1; cursor.position < length; number++) {
       const start = cursor.position;
       if (body[start] === newline) cursor.position++;
-      else if (!this.readCommonLine(start)) this.readAnyLine(start);
+      else if (!this.readCommonLine(start)) this.readAnyLine(start, number);
     }
   }
 
@@ -163,7 +183,7 @@ export class LineProtocolParser {
     // the new table. Once any table in that chain reaches the old generation, all later tables and their contents
     // survive minor garbage collections.
     this.shares = new Map();
-    this.previous = undefined;
+    this.previous = this.onInvalid = undefined;
     if (errors.length > 0) return err(errors.join('\n'));
     return ok({ blocks: blocks.filter((block) => block !== undefined), runs, rowCount, skipped });
   }
@@ -284,7 +304,7 @@ export class LineProtocolParser {
 
   // ---- slow path: all other lines ----
 
-  private readAnyLine(position: number): void {
+  private readAnyLine(position: number, number: number): void {
     const { buffer } = this.cursor;
     // A body that was joined from several files can have a byte order mark before any line.
     let start = position + markLength(buffer, position);
@@ -296,19 +316,22 @@ export class LineProtocolParser {
     const line = buffer.subarray(start, end);
     const scanned = scanLine(line, this.request.precision);
     if (scanned.ok) this.addLine(scanned.value, start);
-    else this.addError(line, scanned.error);
+    else this.addError({ number, start, end, text: quoted(line), reason: scanned.error.slice(0, quotedLineLimit) });
   }
 
-  private addError(line: Uint8Array, reason: string): void {
-    const quoted =
-      line.length > quotedLineLimit ? `${textIn(line, 0, quotedLineLimit)}…` : textIn(line, 0, line.length);
-    const text = `unable to parse '${quoted}': ${reason.slice(0, quotedLineLimit)}`;
-    this.errors.push(text);
-    this.errorsLength += text.length;
-    const remaining = this.cursor.buffer.length - this.cursor.position;
-    if (this.errorsLength < errorsLimit || remaining <= 0) return;
-    this.errors.push(`the remaining ${remaining} bytes were skipped because there were too many errors`);
-    this.cursor.position += remaining;
+  private addError(line: InvalidLine): void {
+    const { cursor, errors } = this;
+    if (this.errorsLength < errorsLimit) {
+      const message = `unable to parse '${line.text}': ${line.reason}`;
+      const remaining = cursor.buffer.length - cursor.position;
+      errors.push(message);
+      this.errorsLength += message.length;
+      if (this.errorsLength >= errorsLimit && remaining > 0)
+        errors.push(`the remaining ${remaining} bytes were skipped because there were too many errors`);
+    }
+
+    const goesOn = this.onInvalid?.(line) ?? this.errorsLength < errorsLimit;
+    if (!goesOn) cursor.position = cursor.buffer.length;
   }
 
   private addLine(line: ScannedLine, start: number): void {
@@ -431,10 +454,13 @@ function separatorAt(buffer: Uint8Array, start: number, separator: number): numb
     if (byte === space || byte === separator) return i;
     if (byte === newline) break;
     if (byte !== backslash) continue;
-    const escaped = buffer[++i];
-    if (escaped !== space && escaped !== comma && escaped !== equals) break;
+    if (!isSeparator(buffer[++i])) break;
   }
   return -1;
+}
+
+function quoted(line: Uint8Array): string {
+  return line.length > quotedLineLimit ? `${textIn(line, 0, quotedLineLimit)}…` : textIn(line, 0, line.length);
 }
 
 /** Index of a byte between `start` and `end - 1`, or `end` if it is not there. */

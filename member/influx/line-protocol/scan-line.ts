@@ -60,9 +60,13 @@ export function lineEnd(buffer: Uint8Array, start: number): number {
  * does not quote the line.
  */
 export function scanLine(line: Uint8Array, precision: ReadPrecision): Result<ScannedLine, string> {
-  const checked = checkLine(line, precision);
-  if (!checked.ok) return checked;
-  const { key, fields, time } = checked.value;
+  const scannedKey = scanKey(line);
+  if (!scannedKey.ok) return scannedKey;
+  const key = scannedKey.value;
+  const fields = scanFields(line, key.end);
+  if (!fields.ok) return fields;
+  const time = readTime(line, fields.value.end, precision);
+  if (!time.ok) return time;
 
   // Unescaping can change the order of the keys or make two keys equal. If two are equal, the last one wins.
   const byKey = new Map(key.tags.map((tag) => [unescapeTag(tag.key), unescapeTag(textIn(line, tag.start, tag.end))]));
@@ -72,25 +76,9 @@ export function scanLine(line: Uint8Array, precision: ReadPrecision): Result<Sca
     measurement: unescapeName(line, 0, key.nameEnd),
     tagKeys,
     tagValues: tagKeys.map((name) => byKey.get(name) ?? ''),
-    fields: readFields(line.subarray(fields.start, fields.end)),
-    time,
+    fields: readFields(line.subarray(fields.value.start, fields.value.end)),
+    time: time.value,
   });
-}
-
-interface CheckedLine {
-  readonly key: Key;
-  readonly fields: { readonly start: number; readonly end: number };
-  readonly time: PointTime | undefined;
-}
-
-/** The part of `scanLine` that finds the line's parts and its errors, but reads no values. */
-export function checkLine(line: Uint8Array, precision: ReadPrecision): Result<CheckedLine, string> {
-  const key = scanKey(line);
-  if (!key.ok) return key;
-  const fields = scanFields(line, key.value.end);
-  if (!fields.ok) return fields;
-  const time = readTime(line, fields.value.end, precision);
-  return time.ok ? ok({ key: key.value, fields: fields.value, time: time.value }) : time;
 }
 
 interface Key {

@@ -101,7 +101,7 @@ export function readValue(
 ): { type: FieldType; value: FieldValue } | undefined {
   if (end <= start) return undefined;
   const text = textIn(line, start, end);
-  if (line[start] === quote) return { type: 'string', value: text.slice(1, -1).replaceAll(/\\(["\\])/g, '$1') };
+  if (line[start] === quote) return { type: 'string', value: unescapeString(text.slice(1, -1)) };
   if (!'0123456789-.nNiI'.includes(text.charAt(0))) return { type: 'bool', value: booleans.get(text) ?? false };
   if (text.endsWith('i')) return { type: 'int', value: canonicalInt(BigInt(text.slice(0, -1))) };
   if (text.endsWith('u')) {
@@ -110,6 +110,11 @@ export function readValue(
     return value > int64Max ? { type: 'float', value: Number(value) } : { type: 'int', value: canonicalInt(value) };
   }
   return { type: 'float', value: Number(text) };
+}
+
+/** In a string, a backslash escapes a double quote and a backslash. */
+export function unescapeString(text: string): string {
+  return text.includes('\\') ? text.replaceAll(/\\(["\\])/g, '$1') : text;
 }
 
 /** Returns a number if the integer is safe, otherwise a bigint. */

@@ -13,8 +13,9 @@ import {
   letterU,
   maxPlainKeyLength,
   minus,
+  nameEnd,
   plainEnd,
-  plainStringEnd,
+  stringEnd,
   quote,
   space,
 } from './bytes.ts';
@@ -29,7 +30,7 @@ export function skipTagsAndFields(buffer: Uint8Array, start: number): number {
   let i = skipTags(buffer, start);
   if (i < 0 || i - start > maxPlainKeyLength || buffer[i] !== space) return -1;
   for (let count = 1; count < maxFields; count++) {
-    const split = plainEnd(buffer, i + 1);
+    const split = nameEnd(buffer, i + 1);
     if (split === i + 1 || buffer[split] !== equals) return -1;
     i = skipValue(buffer, split + 1);
     if (i < 0 || buffer[i] !== comma) return i;
@@ -65,7 +66,7 @@ function isKeyBefore(buffer: Uint8Array, first: number, second: number): boolean
 
 function skipValue(buffer: Uint8Array, start: number): number {
   if (buffer[start] === quote) {
-    const end = plainStringEnd(buffer, start + 1);
+    const end = stringEnd(buffer, start + 1);
     return end < 0 ? -1 : end + 1;
   }
   const first = buffer[start] === minus ? start + 1 : start;
