@@ -23,7 +23,8 @@ const seed = Number(options.seed ?? 1);
 const only = new RegExp(options.only ?? '');
 const [original, ours] = options.b === undefined ? [undefined, 'a'] : ['a', 'b'];
 
-const warmUpScale = 0.5;
+/** A running member has compiled its hot code, so a fresh one first gets the case several times. */
+const warmUpScales = [0.5, 0.6, 0.7, 0.8, 0.9];
 const scales = [1, 10];
 const restMs = 60;
 /** A server at rest runs, or waits for a core, for less than this in that time. */
@@ -99,7 +100,7 @@ async function measure(one, side, standIn) {
     await server.start(scratch);
     const subject = subjectOf(server, options[`${side}-client`], await server.conn());
     const measured = [];
-    for (const scale of [warmUpScale, ...scales]) {
+    for (const scale of [...warmUpScales, ...scales]) {
       const work = await one.prepare({ subject, scale, seed, standIn, folder, port });
       await subject.rest();
       resetPeak(server.pid);
@@ -109,7 +110,7 @@ async function measure(one, side, standIn) {
       const figures = { cpuMs: subject.cpuMs() - startMs, peakMiB: memMiB(server.pid, 'VmHWM') };
       measured.push({ figures, result: await work.result() });
     }
-    return measured.slice(1);
+    return measured.slice(warmUpScales.length);
   } catch (error) {
     throw new Error(`${server.name}: ${error.message}`, { cause: error });
   } finally {
