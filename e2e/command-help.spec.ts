@@ -4,14 +4,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { labHelp } from '../electron/command/usage.ts';
-import { gossipPeerHelp } from './gossip-peer/gossip-peer-flags.ts';
 import { kapacitorHelp } from '../member/cli/kapacitor-program.ts';
 import { kapacitorctlHelp } from '../member/cli/kapacitorctl-program.ts';
 import { kapacitordHelp } from '../member/cli/kapacitord-help.ts';
 import { root, run } from './fixtures/lab-process.ts';
 
 const { bin, version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-const programs = [kapacitordHelp, kapacitorHelp, kapacitorctlHelp, gossipPeerHelp, labHelp];
+const programs = [kapacitordHelp, kapacitorHelp, kapacitorctlHelp, labHelp];
 
 test('every installed program has a help table', () => {
   expect(programs.map(({ name }) => name)).toEqual(Object.keys(bin));
