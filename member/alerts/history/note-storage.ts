@@ -79,7 +79,7 @@ export function shareNote(state: PeersState, note: Note): void {
 /** The counts of an ended change are final, so they go into a note. */
 function closeAll({ state, out }: StepContext<HistoryState>, ended: readonly Open[]): void {
   for (const open of ended) {
-    if (open.passed + open.held === 0) continue;
+    if (open.passed + open.held === 0 || open.isAdopted === true) continue;
     const note = withCounts(open, state.options.self);
     state.history.log.append(out, note);
     shareNote(state, note);

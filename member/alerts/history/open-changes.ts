@@ -33,9 +33,11 @@ export interface Open {
   isSaved: boolean;
   /** False until it is first saved. */
   hasRow: boolean;
+  /** True if it has results that were inherited in an edit. They must not reach the history as these handlers' own. */
+  isAdopted?: boolean | undefined;
 }
 
-export type StoredOpen = Pick<Open, 'change' | 'passed' | 'held'> & {
+export type StoredOpen = Pick<Open, 'change' | 'passed' | 'held' | 'isAdopted'> & {
   readonly countedNs: string;
   readonly before?: readonly Change[];
   readonly earlier?: Pick<Change, 'previous' | 'results'>;
@@ -153,7 +155,10 @@ export class OpenChanges {
   adopt(out: Outgoing, changes: readonly Change[]): void {
     for (const change of changes) this.take(out, change);
     const open = changes[0] && this.get(changes[0]);
-    if (open !== undefined) save(out, open);
+    if (open === undefined) return;
+
+    open.isAdopted = true;
+    save(out, open);
   }
 
   /** Replaces the results of an alert's changes. An entry that loses them all is removed. */
@@ -167,6 +172,7 @@ export class OpenChanges {
     open.before = stillStanding(open.before.map(rewritten), open.change);
     if (resultsText() === former) return;
 
+    open.isAdopted = true;
     this.#review(open);
     if (changesOf(open).some(({ results }) => results.length > 0)) save(out, open);
     else this.#remove(out, open);
@@ -288,14 +294,22 @@ function rowKey({ topic, event }: Alert): string {
 }
 
 function save(out: Outgoing, open: Open): void {
-  const { change, before, earlier, passed, held, countedNs } = open;
+  const { change, before, earlier, passed, held, countedNs, isAdopted } = open;
   const earlierParts = { ...(before.length > 0 && { before }), ...(earlier && { earlier }) };
-  const row: StoredOpen = { change, passed, held, countedNs: countedNs.toString(), ...earlierParts };
+  const row: StoredOpen = {
+    change,
+    passed,
+    held,
+    countedNs: countedNs.toString(),
+    ...earlierParts,
+    ...(isAdopted && { isAdopted }),
+  };
 
   out.write('history-open', rowKey(change), row);
   open.isSaved = open.hasRow = true;
 }
 
-export function withCounts({ change, passed, held }: Open, member: string): Change {
+export function withCounts({ change: whole, passed, held, isAdopted }: Open, member: string): Change {
+  const change = isAdopted === true ? { ...whole, results: [] } : whole;
   return passed + held === 0 ? change : mergeChanges(change, { ...change, counts: [{ member, passed, held }] });
 }
