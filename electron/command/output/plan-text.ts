@@ -93,10 +93,10 @@ function formatPlan(plan: ShownPlan, isMarkdown: boolean): string {
   const totals = [...untriedLines(checked), ...evidenceTotals(checked)];
   const sections = [
     ...findingSections(checked, style),
+    ...diffSections(plan, style),
     ...listSection('Only in the cluster, and left as it is:', extras, style),
     ...listSection("This login can't compare secrets:", plan.uncompared, style),
     ...listSection('Left to do:', plan.left, style),
-    ...diffSections(plan, style),
   ];
   const body = [
     ...[...totals, ...introduction].map(style.line),
