@@ -34,7 +34,7 @@ export interface Open {
   /** False until it is first saved. */
   hasRow: boolean;
   /** True if it has results that were inherited in an edit. They must not reach the history as these handlers' own. */
-  isAdopted?: boolean | undefined;
+  isAdopted?: boolean;
 }
 
 export type StoredOpen = Pick<Open, 'change' | 'passed' | 'held' | 'isAdopted'> & {
