@@ -91,17 +91,23 @@ function requiredField(calls: readonly CallNode[]): string | undefined {
   return field?.kind === 'reference' ? field.name : undefined;
 }
 
-/** Only a ratio has two sums, and only a rate fills its first period. */
+/** Only a ratio has two sums, and only a rate divides its sum by a number. */
 function readCalculation(calls: readonly CallNode[]): Calculation | undefined {
   const named = (wanted: string): readonly CallNode[] => calls.filter(({ name }) => name === wanted);
   if (named('sum').length > 1) return 'ratio';
-  if (named('fillPeriod').length > 0) return 'rate';
+  if (named('eval').some(dividesByNumber)) return 'rate';
 
   const rank = named('percentile')[0]?.args[1];
   if (rank !== undefined) return calculations.find((name) => name === `p${readNumber(rank)}`);
 
   // Any other calculation has the name of its node.
   return calculations.find((name) => named(name).length > 0);
+}
+
+/** Matches `|eval(lambda: float("value") / 10.0)`. */
+function dividesByNumber(call: CallNode): boolean {
+  const result = call.args.length === 1 ? conditionOf(call) : undefined;
+  return result?.kind === 'binary' && result.operator === '/' && readNumber(result.right) !== null;
 }
 
 /** A ratio's script sums its divisor first. */

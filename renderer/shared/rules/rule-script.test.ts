@@ -224,6 +224,32 @@ describe('in the real engine', () => {
     );
   });
 
+  const onlyCrit = (is, value) => ({ warn: { is, value: null }, crit: { is, value } });
+
+  test.for([
+    ['sum', { limits: onlyCrit('<', 15) }, () => 1],
+    ['count', { limits: onlyCrit('!=', 20) }, () => 1],
+    ['max', { limits: onlyCrit('<', 5) }, (second) => (second % 20 === 15 ? 9 : 1)],
+    ['min', { limits: onlyCrit('>', 5) }, (second) => (second % 20 === 15 ? 1 : 9)],
+    ['sum', { kind: 'relative', ago: '20s' }, () => 1],
+  ])('the %s of half a window raises no alert for %j', ([take, part, valueAt]) => {
+    expect(firedBy({ ...cpu, take, over: '20s', every: '10s', ...part }, 90, valueAt)).toEqual([]);
+  });
+
+  test('a sum that is too low fires after a full window, and a burst in the first points fires too', () => {
+    const sum = { ...cpu, take: 'sum', over: '20s', every: '10s' };
+    expect(firedBy({ ...sum, limits: onlyCrit('<', 25) }, 40, () => 1)).toMatchObject([
+      { message: 'idle:web is CRITICAL: 20 (limit 25)' },
+    ]);
+    const burst = firedBy({ ...sum, limits: onlyCrit('>', 50) }, 12, (second) => (second === 0 ? 99 : 0));
+    expect(burst).toMatchObject([{ level: 'CRITICAL' }]);
+  });
+
+  test('a sum that 0.11.0 has written still opens as a form', () => {
+    const script = scriptOf({ ...cpu, take: 'sum' }).replace('        .fillPeriod()\n', '');
+    expect(ruleOf(script, freshRule)).toEqual({ ...cpu, take: 'sum' });
+  });
+
   test('a relative rule fires when the value has changed enough, in the direction that was asked for', () => {
     const amount = fc.integer({ min: 1, max: 200 });
     const direction = fc.constantFrom('either', 'up', 'down' as const);

@@ -7,7 +7,7 @@ import { expectDataVar } from '../../../member/health/tasks/task-counters.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { formatProgram } from '../../../member/tick/syntax/printer.ts';
 import { readRule } from './read-rule.ts';
-import { amountOf, isFromSums, nodeOf, percentileOf, secondsOf, type Rule, type RuleLevel } from './rule.ts';
+import { amountOf, isFromSums, needsFullWindow, nodeOf, percentileOf, secondsOf, type Rule, type RuleLevel } from './rule.ts';
 import { referenceLiteral, stringLiteral } from './tick-literals.ts';
 
 const levels = ['warn', 'crit'] as const;
@@ -48,8 +48,9 @@ export function ruleOf(script: string, base: Rule): Rule | null {
   const rule = readRule(parsed.value.statements, base);
   const written = scriptOf(rule);
 
-  // Release 0.6.0 wrote a ratio differently.
-  const accepted = [written, written.replace(ratioNodes, oldRatioNodes)];
+  // Release 0.6.0 wrote a ratio differently. Up to 0.11.0, only a rate waited for a full window.
+  const unfilled = rule.take === 'rate' ? written : written.replace(fillLine, '');
+  const accepted = [written, written.replace(ratioNodes, oldRatioNodes), unfilled];
   return accepted.map(canonical).includes(canonical(script)) ? rule : null;
 }
 
@@ -227,6 +228,8 @@ function fromNode(rule: Rule): string {
 ${where}${groups}`;
 }
 
+const fillLine = '        .fillPeriod()\n';
+
 /**
  * Generates the `window` node and the aggregation after it. Clock-aligned windows are the same on all members,
  * regardless of when their tasks started. Chronograf aligns windows too. Relative rules, which compare a value with an
@@ -237,8 +240,7 @@ function windowNodes(rule: Rule, field: string): string {
   const percentile = percentileOf(take);
   const isAligned = rule.isAligned || rule.kind === 'relative' || take === 'ratio';
 
-  // A rate from the first, half-filled window would be too low.
-  const filled = take === 'rate' ? '        .fillPeriod()\n' : '';
+  const filled = needsFullWindow(rule) ? fillLine : '';
   const counted = hasCounters(rule) ? increaseNodes(rule, field) : '';
   const aligned = isAligned ? '        .align()\n' : '';
   const rank = percentile === undefined ? '' : `, ${percentile}.0`;

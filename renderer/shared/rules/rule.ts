@@ -132,6 +132,20 @@ export const freshRule: Rule = {
   topic: '',
 };
 
+/**
+ * Whether a window that is only partly filled could raise a false alert. A sum only grows while its window fills, so
+ * half a window proves "above 100", but not "below 100". A rule that needn't wait tests its first points too.
+ */
+export function needsFullWindow({ kind, take, limits }: Rule): boolean {
+  if (take === 'rate') return true;
+
+  const provenSide = provenByPart[take];
+  if (provenSide === undefined) return false;
+  return kind === 'relative' || [limits.warn, limits.crit].some(({ is }) => !is.startsWith(provenSide));
+}
+
+const provenByPart: Readonly<Partial<Record<Calculation, '<' | '>'>>> = { sum: '>', count: '>', max: '>', min: '<' };
+
 /** The threshold for the given level. Null if the rule does not have this level. */
 export function amountOf(rule: Rule, level: RuleLevel): number | null {
   if (rule.kind === 'deadman') return null;
