@@ -19,6 +19,7 @@ import { classes } from '../../ui/class-names.ts';
 import { CheckField, LongTextField, NameField, SelectField, TextField } from '../../ui/fields.tsx';
 import { FoldButton } from '../../ui/fold.tsx';
 import { Icon } from '../../ui/icon.tsx';
+import { useReportUnread } from '../../ui/unread-fields.ts';
 import { EventLine } from './event-line.tsx';
 import type { Refusal } from './use-editing.ts';
 import { isUnknown, receivedBy, type RecentEvent } from './who-gets-it.ts';
@@ -193,7 +194,9 @@ function TypedField({
     setTyped({ text: next, from: read === undefined ? written : textFor(shape, read ?? undefined) });
     if (read !== undefined) onChange(read);
   };
-  const error = valueOf(shape, text) === undefined ? mistakes[shape] : refusal;
+  const isUnread = valueOf(shape, text) === undefined;
+  useReportUnread(label, isUnread && text !== written);
+  const error = isUnread ? mistakes[shape] : refusal;
   const shared = { label, className, hint, error, value: text, onChange: change };
   return shape === 'json' || shape === 'map' || shape === 'lines' ? (
     <LongTextField {...shared} />

@@ -13,6 +13,7 @@ import { changedLines } from '../../ui/editor/changed-lines.ts';
 import { CodeEditor } from '../../ui/editor/code-editor.tsx';
 import { yamlLanguage } from '../../ui/editor/yaml-language.ts';
 import { Icon } from '../../ui/icon.tsx';
+import { UnreadFieldsContext } from '../../ui/unread-fields.ts';
 import { HandlerBacklog } from './handler-delivery.tsx';
 import { HandlerForm } from './handler-form.tsx';
 import { defineCommand, handlerText, handlerWarnings, readHandler, withKind, withValue } from './handler-text.ts';
@@ -105,6 +106,7 @@ export function HandlerPane({
           )}
           {inForm?.ok === true && (
             <fieldset disabled={!read.ok || !canChange} className="min-w-0 disabled:opacity-60">
+<UnreadFieldsContext value={editing.reportUnread}>
               <HandlerForm
                 key={editing.editorKey}
                 handler={inForm.value}
@@ -115,6 +117,7 @@ export function HandlerPane({
                 onSet={(path, value) => editing.setText(withValue(text, path, value))}
                 onKind={(kind) => editing.setText(withKind(text, kind))}
               />
+</UnreadFieldsContext>
             </fieldset>
           )}
           <Warnings text={text} />

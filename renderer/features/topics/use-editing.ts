@@ -14,6 +14,7 @@ import { openTask, useSession } from '../../shared/app/session.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';
+import { useUnreadFields, type UnreadFields } from '../../ui/unread-fields.ts';
 import { explainRefusal, type HandlerMistake } from './handler-mistake.ts';
 import { defineCommand, handlerText, maskedOption, readHandler, type TextProblem } from './handler-text.ts';
 import { useServiceSetup, type ServiceSetup } from './service-setup.tsx';
@@ -53,6 +54,7 @@ export interface Editing {
   readonly service: Pick<ServiceSetup, 'fields' | 'dialog'>;
   readonly isEdited: boolean;
   readonly refusal: Refusal | null;
+  readonly reportUnread: UnreadFields['report'];
   readonly choose: (handler: HandlerSpec) => void;
   readonly create: () => void;
   /** Selects no handler. Unsaved edits are kept. */
@@ -94,11 +96,12 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
   const valid = useValid(key, read);
   const service = useServiceSetup(read.ok ? read.value : valid, key);
   const { refusal, refuse, clearRefusal } = useLastRefusal(key, text, live === null);
+  const unread = useUnreadFields();
   // The error at the service's field replaces the one above the form.
   if (service.showsError && refusal !== null) clearRefusal();
   const save = async (): Promise<boolean> => {
     if (!read.ok || choice === null || data.member === null) return false;
-    const problem = problemOf(read.value, choice, data);
+    const problem = unread.problem === null ? problemOf(read.value, choice, data) : { message: unread.problem };
     if (problem !== null) return refuse('saved', problem, true);
     const setUp = await service.save();
     if (!setUp.ok) return setUp.error !== null && refuse('saved', { message: setUp.error }, true);
@@ -127,6 +130,7 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
     service,
     isEdited: text !== savedText || service.isEdited,
     refusal,
+    reportUnread: unread.report,
     choose: ({ topic: own, id }) => {
       if (wanted?.topic !== own || wanted.id !== id) setWanted({ topic: own, id, editorKey: draftName(own, id) });
     },

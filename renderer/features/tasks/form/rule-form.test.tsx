@@ -63,6 +63,20 @@ test('begins with the data that there is, and shows at once where the rule would
   expect(screen.getByLabelText('What it sees').textContent).toContain('last fired for web-03 at 14:34.');
 });
 
+test.for([
+  ['2k', 'Enter a plain number, such as 2000 or 0.5.'],
+  ['1,000', 'Enter 1000 or 1.000.'],
+])('does not save a part of the limit %s', async ([text, message]) => {
+  const lab = await newTask();
+  const isOff = () => screen.getByRole('button', { name: 'Save' }).getAttribute('aria-disabled') === 'true';
+  await lab.user.type(screen.getByRole('spinbutton', { name: 'Critical at' }), text);
+  expect(screen.getByText(message)).toBeTruthy();
+  expect(isOff()).toBe(true);
+
+  type('spinbutton', 'Critical at', '0,125');
+  expect([words(), isOff()]).toEqual([expect.stringContaining('is below 0.125 %'), false]);
+});
+
 test('proposes a field even if a threshold is typed before the data has been read', async () => {
   const lab = await renderLab('topology');
   const request = lab.host.bridge.request.bind(lab.host.bridge);

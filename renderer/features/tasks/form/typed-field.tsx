@@ -1,8 +1,9 @@
-/** A field for a number, a duration or names. While the text is invalid, the last valid value stays in use. */
+/** A field for a number, a duration or names. While the text is invalid, the form can't be saved. */
 import { useState, type InputHTMLAttributes, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
 import { parseDuration } from '../../../../member/tick/text/duration.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { Field, SelectField, TextField } from '../../../ui/fields.tsx';
+import { useReportUnread } from '../../../ui/unread-fields.ts';
 import { secondsOf } from '../../../shared/rules/rule.ts';
 import { numberText, spaced } from '../../../shared/rules/rule-words.ts';
 
@@ -24,14 +25,14 @@ interface TypedText {
 
 /** Keeps the text of a field for `value`. `format` writes a value as text, and `read` parses a text. */
 function useTyped<T>(
-  value: T,
+  { label, value, onChange }: FieldProps<T>,
   format: (value: T) => string,
   read: (text: string) => { readonly value: T } | { readonly error: string },
-  onChange: (value: T) => void,
 ): TypedText {
   const [typed, setTyped] = useState<Typed<T> | null>(null);
   const text = typed !== null && Object.is(typed.value, value) ? typed.text : format(value);
   const now = read(text);
+  useReportUnread(label, 'error' in now);
 
   return {
     text,
@@ -56,7 +57,7 @@ export function DurationField({
   onChange,
   ...field
 }: FieldProps<string> & { readonly autoFocus?: boolean }): ReactElement {
-  const { text, error, type } = useTyped(value, spaced, readDuration, onChange);
+  const { text, error, type } = useTyped({ ...field, value, onChange }, spaced, readDuration);
   return <TextField {...field} value={text} error={error} onChange={type} />;
 }
 
@@ -86,10 +87,9 @@ export function NamesField({
   placeholder,
 }: FieldProps<readonly string[]> & { readonly placeholder: string }): ReactElement {
   const { text, type } = useTyped(
-    value.join(', '),
+    { label, value: value.join(', '), onChange: (names) => onChange(namesIn(names)) },
     (names) => names,
     (typed) => ({ value: namesIn(typed).join(', ') }),
-    (names) => onChange(namesIn(names)),
   );
   return <TextField label={label} value={text} placeholder={placeholder} onChange={type} />;
 }
@@ -121,10 +121,9 @@ export function NumberInput({
   readonly glyph: ReactNode;
 }): ReactElement {
   const { text, error, type } = useTyped(
-    value,
+    { label, value, onChange },
     (number) => (number === null ? '' : numberText(number)),
     readNumber,
-    onChange,
   );
 
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -170,10 +169,15 @@ export function NumberInput({
 }
 
 function readNumber(text: string): { readonly value: number | null } | { readonly error: string } {
-  const written = text.trim().replace('−', '-').replace(',', '.');
+  const written = text.trim().replace('−', '-');
   if (written === '') return { value: null };
-  const value = Number(written);
-  return Number.isFinite(value) ? { value } : { error: 'Enter a number.' };
+
+  // Such a comma marks thousands for some people, and decimals for others.
+  if (/^[-+]?[1-9]\d{0,2},\d{3}$/.test(written))
+    return { error: `Enter ${written.replace(',', '')} or ${written.replace(',', '.')}.` };
+
+  const value = Number(written.replace(',', '.'));
+  return Number.isFinite(value) ? { value } : { error: 'Enter a plain number, such as 2000 or 0.5.' };
 }
 
 /** Adds `by` to the value and rounds the sum, so that floating-point errors don't build up (0.1 + 0.2 gives 0.3). */

@@ -10,6 +10,8 @@ export interface PageFacts {
   readonly draft: EnteredTask & Pick<TaskDraft, 'start' | 'form' | 'isEdited'>;
   readonly destination: Pick<RuleDestination, 'isOffered' | 'changesHandler' | 'changesService' | 'problem'>;
   readonly saving: Pick<TaskSaving, 'isShared' | 'members'>;
+  /** See `useUnreadFields`. */
+  readonly fieldProblem: string | null;
   /** Null until the user has chosen a tab. */
   readonly wantedTab: PageTab | null;
   /** What the members have. A new name must differ from these. */
@@ -40,7 +42,7 @@ export function pageState(facts: PageFacts): PageState {
   // A script that fits no form still gets the tab Form if it has a destination to choose there.
   const formProblem = destination.isOffered ? null : whyNoForm(draft);
   const badName = newNameProblem(facts);
-  const inputProblem = badName ?? contentProblem(draft) ?? destination.problem;
+  const inputProblem = badName ?? facts.fieldProblem ?? contentProblem(draft) ?? destination.problem;
 
   return {
     tab: formProblem === null ? (facts.wantedTab ?? firstTab(draft)) : 'script',

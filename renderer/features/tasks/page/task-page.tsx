@@ -11,6 +11,7 @@ import { everywhere } from '../../../shared/tasks/task-sharing.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { OfferCommand } from '../../../ui/command-offer.tsx';
+import { UnreadFieldsContext, useUnreadFields } from '../../../ui/unread-fields.ts';
 import { formatScript } from '../editor/tickscript.ts';
 import { useDestination } from '../form/use-destination.ts';
 import type { HealthRow } from '../health/health-rows.ts';
@@ -40,6 +41,7 @@ export function TaskPage(props: TaskPageProps): ReactElement {
   const canChange = useCanChange();
   const [wantedTab, setTab] = usePageTab();
   const [unreadMember] = useUnreadCatalogs();
+  const { problem: fieldProblem, report } = useUnreadFields();
 
   const counters = useMemberCounters(task);
   const draft = useTaskDraft(props, counters.templateId ?? '', templates);
@@ -53,7 +55,8 @@ export function TaskPage(props: TaskPageProps): ReactElement {
 
   // An original names a task's template only in the details that come with its counters.
   const isTaskRead = counters.templateId !== undefined;
-  const page = pageState({ draft, destination, saving, wantedTab, tasks: rows, templates, unreadMember, isTaskRead });
+  const known = { tasks: rows, templates, unreadMember, isTaskRead };
+  const page = pageState({ draft, destination, saving, fieldProblem, wantedTab, ...known });
   const { tab, isEdited, whyNoSave } = page;
 
   const format = setScript === null ? null : () => setScript(formatScript(content.script));
@@ -106,7 +109,9 @@ export function TaskPage(props: TaskPageProps): ReactElement {
         </>
       )}
       {!isErrorInForm && <SaveError saving={saving} />}
-      <PageBody {...{ draft, task, destination, counters, tab }} onEditScript={() => setTab('script')} />
+      <UnreadFieldsContext value={report}>
+<PageBody {...{ draft, task, destination, counters, tab }} onEditScript={() => setTab('script')} />
+</UnreadFieldsContext>
       {task !== undefined && <OfferCommand line={commandLine('kapacitor', 'show', task.id)} />}
       {destination.service.dialog}
     </div>
