@@ -32,6 +32,17 @@ export function findUnmetNeed(handler: Handler, gaps: ServiceGaps): string | nul
   return null;
 }
 
+/** The first option that the handler must have, and that no service can give it. Undefined if it lacks none. */
+export function findMissingOption(handler: Handler): { readonly name: string; readonly what: string } | undefined {
+  for (const { what, options = [], setting, unless } of handlerKind(handler.kind)?.needs ?? []) {
+    const [name] = options;
+    const givers = unless === undefined ? options : [...options, unless];
+    const isGiven = givers.some((giver) => isSet(optionOf(handler, giver)));
+    if (name !== undefined && setting === undefined && !isGiven) return { name, what };
+  }
+  return undefined;
+}
+
 /** Like `findUnmetNeed`, for a caller that has the configuration. */
 export function findUnmetNeedIn(config: Config, handler: Handler): string | null {
   return findUnmetNeed(handler, findServiceGaps(handler.kind, chosenEntry(handler), config));

@@ -156,6 +156,31 @@ test('given a dead owner, when a handler is created, then the error names the me
   expect(lab.asked()).toContain('member.start');
 });
 
+test('a handler is not saved without an address, or with a part of what was typed', async () => {
+  const lab = await openTopics('topics');
+  const enter = (label, value) => fireEvent.change(screen.getByLabelText(label), { target: { value } });
+  const save = async () => {
+    await lab.user.click(screen.getByRole('button', { name: /^(Save|Create)/ }));
+    await lab.pass(100);
+    return lab.host.asked.filter(({ name }) => name === 'api.change').length;
+  };
+  act(() => openNewHandler('cpu-alerts'));
+  await lab.pass(100);
+
+  enter('Type', 'post');
+  expect(await save()).toBe(0);
+  expect(document.activeElement).toBe(screen.getByLabelText('URL'));
+  expect(screen.getByText('Enter the URL. The handler can’t send without it.')).toBeTruthy();
+
+  enter('URL', 'http://localhost:9/');
+  fireEvent.click(screen.getByText('More options'));
+  await lab.user.type(screen.getByLabelText('Timeout'), '5sec');
+  expect(await save()).toBe(0);
+
+  enter('Timeout', '5s');
+  expect(await save()).toBe(1);
+});
+
 test('when a handler would send events in a circle, then it is not saved, and the chain is named', async () => {
   const lab = await openTopics('topics');
   await lab.user.click(screen.getByRole('button', { name: 'escalate' }));

@@ -6,6 +6,7 @@ import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { deleteHandler, saveHandler } from '../../../member/api/routes/topics.ts';
 import type { Result } from '../../../member/base/errors/result.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
+import { findMissingOption } from '../../../member/handlers/routes/needs.ts';
 import { matcherOf } from '../../shared/alerts/handler-match.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
 import { draftSavedAs, useDraft } from '../../shared/app/drafts.ts';
@@ -213,6 +214,10 @@ function useValid(key: string, read: Result<HandlerSpec, TextProblem>): HandlerS
 function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData): HandlerMistake | null {
   if (handler.topic.trim() === '')
     return { field: 'topic', message: 'Choose the topic whose alerts this handler should send.' };
+
+  const missing = findMissingOption(handler);
+  if (missing !== undefined)
+    return { field: `options.${missing.name}`, message: `Enter the ${missing.what}. The handler can’t send without it.` };
 
   const masked = maskedOption(handler);
   if (masked !== undefined) {
