@@ -135,6 +135,7 @@ function Happened({ row: { entry, trace } }: { readonly row: HistoryRow }): Reac
   const times = useHost((host) => (trace === null ? 0 : accountOf(host, trace).times));
   // What a group or another topic has taken never reaches the inbox itself.
   const isPassedOn = entry?.kind === 'change' && entry.outcome === 'accepted' && trace?.outcome === 'unsent';
+  const isToldAsHeld = entry?.kind === 'change' && entry.outcome === 'held';
   // An original doesn't say what its handlers have done, and the list says so once.
   if (areOriginals && entry?.kind === 'change')
     return (
@@ -165,7 +166,7 @@ function Happened({ row: { entry, trace } }: { readonly row: HistoryRow }): Reac
         {text}
       </span>
       {/* Only a lab's inbox adds something to what the members have recorded. */}
-      {trace !== null && (isLab || entry === null) && !isPassedOn && (
+      {trace !== null && (isLab || entry === null) && !isPassedOn && !isToldAsHeld && (
         <span
           className={classes(
             'ml-auto shrink-0',

@@ -1,4 +1,5 @@
 /** The rows of History, from the members' entries or from what the window has seen. This module has no side effects. */
+import { fateOf } from '../../../../electron/contract/alert-account.ts';
 import { startOf } from '../../../../electron/contract/alert-times.ts';
 import type { AlertRecord } from '../../../../electron/contract/state.ts';
 import type { HistoryChange, HistoryEntry } from '../../../../member/api/history.ts';
@@ -16,16 +17,22 @@ export function entryRows(entries: readonly HistoryEntry[], seen: readonly Alert
   const traceOf = (entry: HistoryChange): AlertRecord | undefined =>
     byId
       .get(entry.id)
-      ?.find(
-        ({ topic, level, at }) =>
-          topic === entry.topic && level === entry.level && Math.abs(at - Date.parse(entry['event-time'])) <= 1,
-      );
+      ?.find((trace) => isTraceOf(entry, trace));
   return entries.map((entry) => ({
     key: entry.key,
     at: Date.parse(entry.time),
     entry,
     trace: entry.kind === 'change' ? (traceOf(entry) ?? null) : null,
   }));
+}
+
+/** An event that is held back and sent later has two entries, but one trace. That trace tells of the second entry. */
+function isTraceOf(entry: HistoryChange, trace: AlertRecord): boolean {
+  const isSameTime = Math.abs(trace.at - Date.parse(entry['event-time'])) <= 1;
+  if (trace.topic !== entry.topic || trace.level !== entry.level || !isSameTime) return false;
+
+  const isOnlyHeld = entry.outcome === 'held' && entry.handlers.every(({ outcome }) => outcome !== 'accepted');
+  return !isOnlyHeld || fateOf(trace) === 'held';
 }
 
 export function traceRow(trace: AlertRecord): HistoryRow {
