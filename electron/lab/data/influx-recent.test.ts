@@ -71,7 +71,10 @@ test.for([
   expect((await recentInInflux(ask, 300)).value).toEqual([{ db: 'd', rp, lines: 'cpu,host=a v=7i 1000000000\n' }]);
 });
 
-test("on InfluxDB 2, a rule's page reads tags within a time range and the budget, and always gets its own", async () => {
+test.for([
+  ["a rule's page, which always gets its own", ['m199'], ['host']],
+  ['New rule', undefined, []],
+])('on InfluxDB 2, tags are read within a time range and the budget for %s', async ([, own, lastTags]) => {
   const selects = [];
   const names = Array.from({ length: 200 }, (_, index) => `m${index}`);
   const ask = withinRuleBudget(async (statement) => {
@@ -84,8 +87,8 @@ test("on InfluxDB 2, a rule's page reads tags within a time range and the budget
     return { ok: true, value: [{ name: /"(m\d+)"/.exec(statement)[1], columns: ['time', 'host', 'v'], values: [] }] };
   });
 
-  const { value } = await storedInInflux(ask, ['m199']);
-  expect([value.length, value.at(-1).tags, selects.length]).toEqual([200, ['host'], 60]);
+  const { value } = await storedInInflux(ask, own);
+  expect([value.length, value.at(-1).tags, selects.length]).toEqual([200, lastTags, 60]);
   expect((await ask('SELECT * FROM m WHERE time > now() - 1m')).error).toMatch(/more than 60 queries/);
   expect((await ask('SELECT * FROM m')).error).toMatch(/only a SELECT with a time range/);
 });

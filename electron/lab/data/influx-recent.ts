@@ -27,6 +27,7 @@ const pointLimit = 600;
 const pointLimitOfAll = 10;
 
 const allMeasurements = ['/.*/'];
+const lastDay = 'time > now() - 1d';
 
 const fieldTypes = { float: 'float', integer: 'int', string: 'string', boolean: 'bool' } as const;
 
@@ -76,20 +77,17 @@ export async function recentInInflux(
 }
 
 /**
- * Lists the measurements, with their fields and tags. On InfluxDB 2, the tags of each measurement cost a SELECT.
- *
- * A rule's page passes the measurements that its rule reads as `ruleMeasurements`. The SELECTs then cover only the last
- * day, and other measurements get their tags only while the page's budget of queries lasts.
+ * Lists the measurements, with their fields and tags. On InfluxDB 2, the tags of each measurement cost a SELECT of the
+ * last day. Those in `ruleMeasurements` always get their tags, and the others only while the budget of queries lasts.
  */
 export async function storedInInflux(
   ask: AskInflux,
-  ruleMeasurements?: readonly string[],
+  ruleMeasurements: readonly string[] = [],
 ): Promise<Result<StoredMeasurement[], string>> {
   const sources = await findSources(ask);
   if (!sources.ok) return sources;
 
   const { version, places } = sources.value;
-  const timeFilter = ruleMeasurements === undefined ? undefined : 'time > now() - 1d';
   const mayReadTags = tagBudget(places.length, ruleMeasurements);
   const stored: StoredMeasurement[] = [];
 
@@ -99,7 +97,7 @@ export async function storedInInflux(
     if (!fieldKeys.ok) return fieldKeys;
 
     const withTags = fieldKeys.value.filter(({ name }) => mayReadTags(name));
-    const tagKeys = await askAll(ask, tagKeysStatements(version, place, allMeasurements, withTags, timeFilter));
+    const tagKeys = await askAll(ask, tagKeysStatements(version, place, allMeasurements, withTags, lastDay));
     if (!tagKeys.ok) return tagKeys;
 
     const tagsOf = tagKeysIn(version, tagKeys.value, fieldKeys.value);
@@ -110,9 +108,7 @@ export async function storedInInflux(
 }
 
 /** Returns a function that says whether a measurement's tags may still be read, and counts that as one query. */
-function tagBudget(placeCount: number, ruleMeasurements?: readonly string[]): (measurement: string) => boolean {
-  if (ruleMeasurements === undefined) return () => true;
-
+function tagBudget(placeCount: number, ruleMeasurements: readonly string[]): (measurement: string) => boolean {
   // Each place keeps a query for each of the rule's own measurements.
   let spareQueries = ruleBudget.queries - placeCount * ruleMeasurements.length;
 

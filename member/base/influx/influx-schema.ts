@@ -29,18 +29,15 @@ export function tagKeysStatements(
   place: Place,
   sources: readonly string[],
   fields: readonly Series[],
-  during?: string,
+  during: string,
 ): readonly string[] {
   if (version !== 2) return [`SHOW TAG KEYS ${clausesFor(version, place, sources)}`];
 
-  // InfluxDB 2 answers SHOW TAG KEYS from the database's default bucket, whatever FROM names. With GROUP BY *, any one
-  // series has the tags of all measurements in the statement, if only with empty values. So each gets its own statement.
+  // InfluxDB 2 answers SHOW TAG KEYS from the database's default bucket, whatever FROM names. Without GROUP BY, the
+  // tags are among the columns, but those of all measurements in the statement. So each gets its own statement.
   const names = new Set(fields.map(({ name }) => name));
   return Array.from(names, (name) => {
     const from = [place.db, place.rp, name].map(quoteName).join('.');
-    if (during === undefined) return `SELECT * FROM ${from} GROUP BY * LIMIT 1 SLIMIT 1`;
-
-    // The series that SLIMIT picks may have no point in that time. Without GROUP BY, the tags are among the columns.
     return `SELECT * FROM ${from} WHERE ${during} LIMIT 1`;
   });
 }

@@ -14,7 +14,7 @@ import { formatRow } from '../../../../member/influx/line-protocol/write.ts';
 import { ScriptRun } from '../../backtest/script-run.ts';
 import { projectOf } from '../project/project-root.ts';
 import { projectSideload, type ProjectSideload } from '../project/project-sideload.ts';
-import { BatchQueries, estimatePoints, nsOf, streamPieces, streamSources, type TimeRange } from './data-pieces.ts';
+import { BatchQueries, during, estimatePoints, nsOf, streamPieces, streamSources, type TimeRange } from './data-pieces.ts';
 import { emptyQueryReason } from './empty-query.ts';
 import type { InfluxReader } from './influx-reader.ts';
 import { RecentPoints } from './recent-points.ts';
@@ -45,6 +45,7 @@ async function prepare(job: BacktestJob, influx: InfluxReader) {
   const batches = runs
     .filter((run) => !streams.includes(run))
     .map((run) => ({ run, queries: new BatchQueries(influx, run, job) }));
+  influx.limitTime(during(job));
   const sources = await streamSources(influx, streams);
   if (batches.length === 0 && sources.length === 0)
     throw new Error('InfluxDB has none of the measurements that the script reads');
@@ -197,6 +198,7 @@ export async function backtestSample(job: SampleJob, influx: InfluxReader): Prom
     return { writes: [], queries, statements: [...statements.values()] };
   }
   const both = job.deployed === null ? [run] : [run, start(job, 'deployed')];
+  influx.limitTime(during(job));
   const writes: BacktestSample['writes'] = [];
   for await (const { blocks } of streamPieces(influx, await streamSources(influx, both, job.tags), job)) {
     const rows = blocks.flatMap((block) =>

@@ -71,7 +71,8 @@ export class InfluxReader {
   /** After one timeout, later queries fail at once. */
   private timeout: Error | undefined;
   private queriesLeft = Infinity;
-  private during: string | undefined;
+  /** Until `limitTime`, a search for tags covers enough time for data that is written rarely. */
+  private during = 'time > now() - 31d';
 
   /**
    * `detour` is where to connect instead, such as the entrance of a tunnel.

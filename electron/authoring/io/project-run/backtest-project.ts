@@ -8,7 +8,7 @@ import type { ProjectFile } from '../../../../member/api/project.ts';
 import { errorText } from '../../../../member/base/errors/error-text.ts';
 import type { Block } from '../../../../member/influx/block.ts';
 import { Gaps, hours } from '../backtest/backtest.ts';
-import { BatchQueries, streamPieces, streamSources } from '../backtest/data-pieces.ts';
+import { BatchQueries, during, streamPieces, streamSources } from '../backtest/data-pieces.ts';
 import type { InfluxReader } from '../backtest/influx-reader.ts';
 import { projectOf } from '../project/project-root.ts';
 import { runnableProject, type RunnableProject, type RunnableTask } from '../project/runnable-project.ts';
@@ -22,6 +22,7 @@ import { differencesOf, SentLog } from './sent-log.ts';
 
 /** @throws if a project can't run or InfluxDB fails. The notices before that remain valid. */
 export async function* backtestProject(job: ProjectJob, influx: InfluxReader): AsyncGenerator<BacktestNotice> {
+  influx.limitTime(during(job));
   const project = await withReadableTasks(
     readOnlyProject(job.folder, job.environment, ['task', 'template']),
     influx,
