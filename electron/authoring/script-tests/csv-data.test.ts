@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import { definePipeline } from '../../../member/pipeline/define.ts';
 import { csvToLines, isCsv } from './csv-data.ts';
+import { csvHintsOf } from './csv-hints.ts';
 
 const lines = 'cpu,host=a idle=1.5 1772445600000000000\ncpu,host=b idle=2 1772445610000000000\n';
 
@@ -36,7 +38,7 @@ it.each([
   ['a spreadsheet', 'time\thost\tidle\n1772445600\ta\t1.5\n1772445610\tb\t2'],
 ])('reads CSV from %s', (_source, text) => {
   expect(isCsv(text)).toBe(true);
-  expect(csvToLines(text, 'cpu')).toEqual({ ok: true, value: lines });
+  expect(csvToLines(text, { measurement: 'cpu', tags: [] })).toEqual({ ok: true, value: lines });
 });
 
 it.each([
@@ -44,7 +46,7 @@ it.each([
   ['time,series,value\n1,a,2', 'm,series=a value=2'],
   ['name,time,Name,v\nm,1,a,2', 'm,Name=a v=2'],
 ])('keeps the tag in %j, although an export has such a column', (text, line) => {
-  expect(csvToLines(text, 'm').value).toBe(`${line} 1000000000\n`);
+  expect(csvToLines(text, { measurement: 'm', tags: [] }).value).toBe(`${line} 1000000000\n`);
 });
 
 it('does not take line protocol for CSV', () => {
@@ -52,7 +54,7 @@ it('does not take line protocol for CSV', () => {
 });
 
 it('names a time that it cannot read', () => {
-  expect(csvToLines('time,v\nnoon,1', 'm').error).toBe('"noon" is not a time such as 2026-03-02T10:01:20Z');
+  expect(csvToLines('time,v\nnoon,1', { measurement: 'm', tags: [] }).error).toBe('"noon" is not a time such as 2026-03-02T10:01:20Z');
 });
 
 it.each([
@@ -62,6 +64,35 @@ it.each([
   ['time,v\n1,"1,234"', 'the comma in "1,234" in the column "v" may mark decimals or thousands; remove it'],
   ['time,v,host\n1,5,a\n2,down,a', 'the CSV has no values: "down" in the column "v" is not a number'],
 ])('reads the numbers in %j, or says why not', (text, result) => {
-  const read = csvToLines(text, 'm');
+  const read = csvToLines(text, { measurement: 'm', tags: [] });
   expect(read.value ?? read.error).toBe(result);
+});
+
+it.each([
+  "stream|from().measurement('room').groupBy('sensor')",
+  "stream|from().measurement('room')|groupBy('sensor')",
+  `stream|from().measurement('room').where(lambda: "sensor" == '07')`,
+  "batch|query('SELECT max(degrees) FROM d.r.room').period(1m).every(1m).groupBy('sensor')",
+  "batch|query('SELECT max(degrees) FROM d.r.room GROUP BY sensor').period(1m).every(1m)",
+])('a column of numbers in another letter case is a tag for %s', (script) => {
+  const hints = csvHintsOf([definePipeline(script, {}).value]);
+  expect(csvToLines('time,Sensor,degrees\n1,07,41\n1,8,19', hints).value).toBe(
+    'room,sensor=07 degrees=41 1000000000\nroom,sensor=8 degrees=19 1000000000\n',
+  );
+});
+
+it.each([
+  ['time,m.v {Host: a}\n1,2', 'm,host=a v=2'],
+  ['_time,_field,_value,_measurement,Host\n1,v,2,m,a', 'm,host=a v=2'],
+  ['time,Host,host,v\n1,A,a,2', 'm,Host=A,host=a v=2'],
+])('gives a script that groups by host its tag from %j', (text, line) => {
+  expect(csvToLines(text, { measurement: 'm', tags: ['host'] }).value).toBe(`${line} 1000000000\n`);
+});
+
+it.each([
+  ['numbered sensors', 'time,v,sensor\n1,41,7\n1,19,8', '1'],
+  ['a repeated hour', 'time,v\n2026-10-25 02:00,41\n2026-10-25 02:30,42\n2026-10-25 02:00,19', '2026-10-25 02:00'],
+  ['two tables', 'time,a,b,v\n1,x,y,41\ntime,b,a,m.v\n1,y,x,19', '1'],
+])('refuses rows that would overwrite each other: %s', (_case, text, time) => {
+  expect(csvToLines(text, { measurement: 'm', tags: [] }).error).toContain(`two rows have "v" at ${time} with`);
 });

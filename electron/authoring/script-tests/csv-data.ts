@@ -3,6 +3,7 @@ import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { parseRfc3339 } from '../../../member/base/time/rfc3339.ts';
 import { isSeries } from '../../contract/series/read-series.ts';
 import { formatLine, type LineField } from '../../../member/influx/line-protocol/write.ts';
+import type { CsvHints } from './csv-hints.ts';
 import { layoutOf, ownColumns, withUsualCase, type Layout } from './csv-layout.ts';
 import { withPlainNumbers, type Row } from './csv-numbers.ts';
 import { asRfc3339 } from './test-time.ts';
@@ -14,6 +15,11 @@ interface Cell {
   readonly tags: Tags;
   readonly field: LineField;
   readonly time: string;
+}
+
+interface Point extends Pick<Cell, 'name' | 'tags'> {
+  readonly fields: LineField[];
+  readonly timeNs: bigint;
 }
 
 const isTime = (column: string): boolean => /^_?time$/i.test(column);
@@ -29,39 +35,67 @@ export function isCsv(text: string): boolean {
   );
 }
 
-/** `measurement` is used for columns that name none. Times without a zone are in UTC. */
-export function csvToLines(text: string, measurement: string): Result<string, string> {
-  const points = new Map<string, { name: string; tags: Tags; fields: LineField[]; timeNs: bigint }>();
+/** Times without a zone are in UTC. The lines are sorted by time. */
+export function csvToLines(text: string, hints: CsvHints): Result<string, string> {
+  const points = new Map<string, Point>();
   let cause = '';
   const tables = tablesIn(text);
   if (tables.length === 0)
     return err('the CSV has no column "time"; name the columns in its first line, as in time,cpu.usage_idle');
   for (const { header: given, types, rows: written } of tables) {
-    const layout = layoutOf(given, written, measurement);
+    const layout = layoutOf(given, written, hints.measurement);
     const header = withUsualCase(given, layout);
-    const plain = withPlainNumbers(header, written, separatorOf(text));
+    const isNamedTag = header.map((column) => hints.tags.includes(scriptSpelling(column, header, hints)));
+    const plain = withPlainNumbers(header, written, separatorOf(text), isNamedTag);
     if (!plain.ok) return plain;
     const rows = plain.value;
-    const isText = header.map((_, index) =>
-      rows.some((row) => row[index] !== undefined && valueOf('', row[index])?.type === 'string'),
+    const isTag = isNamedTag.map(
+      (isNamed, index) => isNamed || rows.some((row) => valueOf('', row[index] ?? '')?.type === 'string'),
     );
     cause ||= textCause(header, rows);
-    for (const { name, tags, field, time } of rows.flatMap((row) => cellsOf(layout, header, row, types, isText))) {
-      const timeNs = timeOf(time);
-      if (timeNs === undefined) return err(`"${time}" is not a time such as 2026-03-02T10:01:20Z`);
-      if (name === '' && measurement === '')
-        return err(
-          `the column "${field.name}" does not say which measurement it belongs to; name it MEASUREMENT.FIELD`,
-        );
-      const key = JSON.stringify([name, tags, String(timeNs)]);
-      const point = points.get(key) ?? { name: name || measurement, tags, fields: [], timeNs };
-      points.set(key, point);
-      point.fields.push(field);
+    for (const cell of rows.flatMap((row) => cellsOf(layout, header, row, types, isTag))) {
+      const problem = addCell(points, cell, hints);
+      if (problem !== undefined) return err(problem);
     }
   }
   if (points.size === 0) return err(`the CSV has no values${cause}`);
   const sorted = [...points.values()].sort((a, b) => Number(a.timeNs - b.timeNs));
   return ok(sorted.map((point) => `${formatLine(point, 1n)}\n`).join(''));
+}
+
+/** The script's tag `host` for a column `Host`, unless another column has exactly that name. */
+function scriptSpelling(name: string, siblings: Row, { tags }: CsvHints): string {
+  if (tags.includes(name)) return name;
+  return tags.find((tag) => tag.toLowerCase() === name.toLowerCase() && !siblings.includes(tag)) ?? name;
+}
+
+/** Adds the value to its point. Returns why it can't. */
+function addCell(points: Map<string, Point>, cell: Cell, hints: CsvHints): string | undefined {
+  const { field, time } = cell;
+  const timeNs = timeOf(time);
+  if (timeNs === undefined) return `"${time}" is not a time such as 2026-03-02T10:01:20Z`;
+
+  const name = cell.name || hints.measurement;
+  if (name === '')
+    return `the column "${field.name}" does not say which measurement it belongs to; name it MEASUREMENT.FIELD`;
+
+  const siblings = Object.keys(cell.tags);
+  const tags = Object.entries(cell.tags)
+    .filter(([, value]) => value !== '')
+    .map(([tag, value]) => [scriptSpelling(tag, siblings, hints), value] as const)
+    .sort(([a], [b]) => (a < b ? -1 : 1));
+
+  const key = JSON.stringify([name, tags, String(timeNs)]);
+  const point = points.get(key) ?? { name, tags: Object.fromEntries(tags), fields: [], timeNs };
+  if (point.fields.some((other) => other.name === field.name))
+    return (
+      `two rows have "${field.name}" at ${time} with the same tags, so one would overwrite the other. ` +
+      'If a column of numbers tells them apart, group by it. If the clocks went back, export the times in UTC'
+    );
+
+  point.fields.push(field);
+  points.set(key, point);
+  return undefined;
 }
 
 /** Names the text that makes a column a tag. A column that also has numbers is the likeliest to be meant as a field. */
@@ -110,7 +144,7 @@ function* rowsOf(whole: string): Generator<Row> {
   }
 }
 
-function cellsOf(layout: Layout, header: Row, row: Row, types: Row, isText: readonly boolean[]): readonly Cell[] {
+function cellsOf(layout: Layout, header: Row, row: Row, types: Row, isTag: readonly boolean[]): readonly Cell[] {
   const at = (column: string): string => row[header.indexOf(column)] ?? '';
   const time = row[header.findIndex(isTime)] ?? '';
   const cell = (series: Omit<Cell, 'field' | 'time'>, name: string, value: string, type?: string): readonly Cell[] => {
@@ -132,12 +166,12 @@ function cellsOf(layout: Layout, header: Row, row: Row, types: Row, isText: read
   const tags = {
     ...(isInflux ? pairsIn(at('tags'), '=') : {}),
     ...Object.fromEntries(
-      own.flatMap(({ column, index }) => (isText[index] === true ? [[column, row[index] ?? '']] : [])),
+      own.flatMap(({ column, index }) => (isTag[index] === true ? [[column, row[index] ?? '']] : [])),
     ),
   };
   return own.flatMap(({ column, index }) => {
     const title = isInflux ? { name: at('name'), field: column, tags: {} } : titled(column);
-    return isText[index] === true
+    return isTag[index] === true
       ? []
       : cell({ name: title.name, tags: { ...tags, ...title.tags } }, title.field, row[index] ?? '');
   });

@@ -22,7 +22,7 @@ export function layoutOf(header: Row, rows: readonly Row[], measurement: string)
   return header[0] === 'name' || (columns.includes('name') && isMeasurement) ? 'influxql' : 'plain';
 }
 
-/** Tags and fields keep their case, because scripts tell `host` from `Host`. That includes a tag `Name` beside `name`. */
+/** Tags and fields keep their case here, because scripts tell `host` from `Host`. That includes a tag `Name` beside `name`. */
 export function withUsualCase(header: Row, layout: Layout): Row {
   return header.map((column) => {
     const usual = column.toLowerCase();

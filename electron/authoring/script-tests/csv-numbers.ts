@@ -7,10 +7,11 @@ const missing = /^(|null|undefined|nan|n\/a|k\.\s?a\.|[-\u2013\u2014]|#[A-Z/0]+[
 const withPoint = /^[-+]?(\d+|[1-9]\d{0,2}(,\d{3})+)(\.\d+)?(e[-+]?\d+)?$/i;
 const withComma = /^[-+]?(\d+|[1-9]\d{0,2}(\.\d{3})+)(,\d+)?(e[-+]?\d+)?$/i;
 
-/** Rewrites the columns that hold only numbers and gaps. A percentage keeps its number, so `96.5%` is 96.5. */
-export function withPlainNumbers(header: Row, rows: readonly Row[], separator: string): Result<readonly Row[], string> {
+/** Rewrites the columns that hold only numbers and gaps, except tags. A percentage keeps its number, so `96.5%` is 96.5. */
+export function withPlainNumbers(header: Row, rows: readonly Row[], separator: string, isTag: readonly boolean[]): Result<readonly Row[], string> {
   const plain = rows.map((row) => [...row]);
   for (const [index, name] of header.entries()) {
+    if (isTag[index] === true) continue;
     const cells = rows.map((row) => (row[index] ?? '').replace(/(?<=\d)\s*%$/, ''));
     const numbers = cells.filter((cell) => !missing.test(cell));
     const fits = (form: RegExp): boolean => numbers.every((cell) => form.test(cell));

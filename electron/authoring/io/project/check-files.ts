@@ -11,6 +11,7 @@ import { definePipeline } from '../../../../member/pipeline/define.ts';
 import { namesIn, type DataNames } from '../../../../member/pipeline/editing/data-names.ts';
 import { jsonVars } from '../../../../member/tasks/json-vars.ts';
 import { csvToLines } from '../../script-tests/csv-data.ts';
+import { csvHintsOf, type CsvHints } from '../../script-tests/csv-hints.ts';
 import { missingNames } from '../../script-tests/missing-columns.ts';
 import { isProjectTest, readProjectTest } from '../../script-tests/project-test.ts';
 import { readScriptTest } from '../../script-tests/script-test.ts';
@@ -104,12 +105,16 @@ function untestedNames(
   { path, text, definition }: CheckedFile,
   tests: readonly ProjectFile[],
 ): readonly FileFinding[] {
+  const isTested = tests.some(({ uses }) => uses[0] === path);
   const { script, vars: json } = definition?.body ?? {};
-  const lines = testedLines(dir, path, tests, /\.(lp|series|csv)$/).join('');
   const vars = jsonVars(json as WireValue | undefined);
-  if (lines === '' || typeof script !== 'string' || !vars.ok) return [];
+  if (!isTested || typeof script !== 'string' || !vars.ok) return [];
   const defined = definePipeline(script, { vars: vars.value });
-  return (defined.ok ? missingNames(defined.value.nodes, lines) : []).map((name) => {
+  if (!defined.ok) return [];
+
+  const hints = { ...csvHintsOf([defined.value]), measurement: 'm' };
+  const lines = testedLines(dir, path, tests, hints).join('');
+  return (lines === '' ? [] : missingNames(defined.value.nodes, lines)).map((name) => {
     const from = Math.max(0, text.indexOf(`"${name}"`), text.indexOf(`'${name}'`));
     return { severity: 'note', rule: 'untested-field', from, to: from + 1, message: `The test data has no "${name}".` };
   });
@@ -117,19 +122,21 @@ function untestedNames(
 
 /** The names and types in the data of a script's tests. CSV has no types. Null stands for all tests. */
 export function testedNames(dir: string, script: string | null, tests: readonly ProjectFile[]): DataNames {
-  const tested = testedLines(dir, script, tests, /\.(lp|series)$/);
+  const tested = testedLines(dir, script, tests, null);
   return namesIn(tested.map((lines) => ({ db: 'telegraf', rp: 'autogen', lines })));
 }
 
 /** The start of a data file shows its names and types. */
 const sampledBytes = 65_536;
 
+/** Without hints, it leaves out CSV files. */
 function testedLines(
   dir: string,
   script: string | null,
   tests: readonly ProjectFile[],
-  ending: RegExp,
+  hints: CsvHints | null,
 ): readonly string[] {
+  const ending = hints === null ? /\.(lp|series)$/ : /\.(lp|series|csv)$/;
   const own = tests.filter(({ uses }) => script === null || uses[0] === script);
   const files = own.flatMap(({ uses }) => (script === null ? uses : uses.slice(1)));
   const filed = files.flatMap((path) => {
@@ -141,7 +148,7 @@ function testedLines(
       const read = start.toString('utf8', 0, length);
       const text = length < sampledBytes ? `${read}\n` : read.slice(0, read.lastIndexOf('\n') + 1);
       if (path.endsWith('.series')) return [sampleLines(text)];
-      const lines = path.endsWith('.csv') ? csvToLines(text, 'm') : null;
+      const lines = hints !== null && path.endsWith('.csv') ? csvToLines(text, hints) : null;
       return lines === null ? [text] : lines.ok ? [lines.value] : [];
     } finally {
       fs.closeSync(descriptor);

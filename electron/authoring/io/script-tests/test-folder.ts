@@ -33,7 +33,11 @@ import { RecordingFiles } from '../../../../member/services/recordings/recording
 import { isLeftOver, loadFolderOf, settingsFile, testEnding } from '../../../../member/base/files/project-files.ts';
 import { conflictIn } from '../../../../member/base/files/text-checks.ts';
 import { definePipeline } from '../../../../member/pipeline/define.ts';
+import type { PipelineNode } from '../../../../member/pipeline/graph/node.ts';
+import { jsonVars } from '../../../../member/tasks/json-vars.ts';
+import type { WireValue } from '../../../../member/base/values/wire-value.ts';
 import { csvToLines, isCsv } from '../../script-tests/csv-data.ts';
+import { csvHintsOf, type CsvHints } from '../../script-tests/csv-hints.ts';
 import { missingColumns } from '../../script-tests/missing-columns.ts';
 import { foldersNearFile } from '../project/check-files.ts';
 import { projectOf } from '../project/project-root.ts';
@@ -292,7 +296,7 @@ export async function readTest(
     tasks.get(test.value.task) ?? files.tested(join(folder, test.value.script), test.value);
   const content = { writes: [...files.described(file, test.value.series)], queries: [] as string[] };
   for (const name of test.value.data) {
-    const data = await files.data(join(folder, name), script);
+    const data = await files.data(join(folder, name), () => csvReaderOf(script, settings.vars));
     content.writes.push(...data.writes);
     content.queries.push(...data.queries);
   }
@@ -301,6 +305,19 @@ export async function readTest(
   const sideload = projectSideload(projectOf(join(folder, test.value.script), files.folder).dir, script, settings.vars);
   files.warnings.push(...sideload.warnings, ...unknown.map((name) => unknownVar(name, 'the script', declared)));
   return ok({ test: { ...test.value, ...settings }, content: { script, ...content, sideload: sideload.folders } });
+}
+
+/** What is known about whoever reads a CSV. */
+interface CsvReader extends CsvHints {
+  /** The nodes whose columns the file should have. */
+  readonly nodes: readonly PipelineNode[];
+}
+
+function csvReaderOf(script: string, json: TaskParts['vars']): CsvReader {
+  const vars = jsonVars(json as WireValue);
+  const defined = vars.ok ? definePipeline(script, { isTemplate: true, vars: vars.value }) : vars;
+  // The run itself reports a script that doesn't compile.
+  return defined.ok ? { ...csvHintsOf([defined.value]), nodes: defined.value.nodes } : { ...csvHintsOf([]), nodes: [] };
 }
 
 /** Reads the files of one test, and collects what there is to say about them. */
@@ -336,8 +353,10 @@ class TestFiles {
     });
     if (!project.ok) return project;
     this.warnings.push(...project.value.warnings);
+    const { tags } = csvHintsOf(project.value.tasks.map(({ definition }) => definition));
+    const csvReader = (): CsvReader => ({ measurement: '', tags, nodes: [] });
     const read = (names: readonly string[]) =>
-      Promise.all(names.map((name) => this.data(join(dirname(file), name), '')));
+      Promise.all(names.map((name) => this.data(join(dirname(file), name), csvReader)));
     const data = await read(test.data);
     if (data.some(({ queries }) => queries.length > 0))
       return err('data has answers to queries. Put those under answers, with the ID of their task');
@@ -422,7 +441,7 @@ class TestFiles {
    * `.srpl` and `.brpl` files are a member's recordings, `.json` files contain the batches of one query, and all other
    * files contain points, as line protocol, CSV or a description of series.
    */
-  async data(file: string, script: string): Promise<Omit<TestContent, 'script'>> {
+  async data(file: string, csvReader: () => CsvReader): Promise<Omit<TestContent, 'script'>> {
     const kind = extname(file);
     if (kind === '.srpl' || kind === '.brpl') {
       const [files, type] = [new RecordingFiles(dirname(file)), kind === '.srpl' ? 'stream' : 'batch'] as const;
@@ -432,10 +451,10 @@ class TestFiles {
     const text = this.text(file, { limitBytes: sizeLimits.testDataBytes });
     if (kind.toLowerCase() === '.json') return { writes: [], queries: [text] };
     if (isCsv(text)) {
-      const defined = definePipeline(script, { isTemplate: true });
-      const lines = csvToLines(text, (defined.ok ? defined.value.measurements[0] : undefined) ?? '');
+      const reader = csvReader();
+      const lines = csvToLines(text, reader);
       if (!lines.ok) throw new Error(`${basename(file)}: ${lines.error}`);
-      if (defined.ok) this.mistakes.push(...about(file, missingColumns(defined.value.nodes, lines.value)));
+      this.mistakes.push(...about(file, missingColumns(reader.nodes, lines.value)));
       return { writes: [{ place: null, lines: lines.value }], queries: [] };
     }
     if (kind.toLowerCase() === '.series' || isSeries(text)) return { writes: this.described(file, text), queries: [] };

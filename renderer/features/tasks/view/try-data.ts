@@ -5,6 +5,7 @@ import { getRecordedData } from '../../../../member/api/routes/recordings.ts';
 import type { ResponseTo } from '../../../../member/api/routes/route.ts';
 import { defaultLimits, type PreviewWrite } from '../../../../electron/authoring/preview/input.ts';
 import { csvToLines, isCsv } from '../../../../electron/authoring/script-tests/csv-data.ts';
+import type { CsvHints } from '../../../../electron/authoring/script-tests/csv-hints.ts';
 import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
 import { isSeries } from '../../../../electron/contract/series/read-series.ts';
 import { seriesToLines } from '../../../../electron/contract/series/series-points.ts';
@@ -25,7 +26,7 @@ export type TrySource =
       readonly isForRule?: boolean;
     }
   /** Line protocol, CSV or a description of series. The task gets the points, whichever database it reads. */
-  | { readonly kind: 'lines'; readonly text: string; readonly measurement?: string }
+  | { readonly kind: 'lines'; readonly text: string; readonly hints: CsvHints }
   | { readonly kind: 'recording'; readonly member: string; readonly id: string }
   /** The data of a script test of the project. */
   | { readonly kind: 'test'; readonly path: string };
@@ -50,7 +51,7 @@ const refreshMs = 10_000;
 export async function readTryData(bridge: Bridge, source: TrySource): Promise<Result<TryData, HostError>> {
   switch (source.kind) {
     case 'lines':
-      return readPasted(source.text, source.measurement ?? '');
+      return readPasted(source.text, source.hints);
     case 'test':
       return readTestData(bridge, source.path);
     case 'recording':
@@ -63,8 +64,8 @@ export async function readTryData(bridge: Bridge, source: TrySource): Promise<Re
   }
 }
 
-function readPasted(text: string, measurement: string): Result<TryData, HostError> {
-  const lines = toLineProtocol(text, measurement);
+function readPasted(text: string, hints: CsvHints): Result<TryData, HostError> {
+  const lines = toLineProtocol(text, hints);
   if (!lines.ok) return err({ code: 'invalid-input', message: lines.error, details: null });
   return ok({ writes: [{ points: lines.value }] });
 }
@@ -95,8 +96,8 @@ async function readRecording(bridge: Bridge, member: string, id: string): Promis
   });
 }
 
-function toLineProtocol(text: string, measurement: string): Result<string, string> {
-  if (isCsv(text)) return csvToLines(text, measurement);
+function toLineProtocol(text: string, hints: CsvHints): Result<string, string> {
+  if (isCsv(text)) return csvToLines(text, hints);
   return isSeries(text) ? seriesToLines(text, { mostPoints: defaultLimits.inputRows }) : ok(text);
 }
 

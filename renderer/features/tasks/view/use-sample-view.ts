@@ -1,11 +1,11 @@
 /** Replays a rule in the page's worker, on pasted lines, a test's data or a recording. */
 import { useEffect, useMemo, useState } from 'react';
+import { csvHintsOf, type CsvHints } from '../../../../electron/authoring/script-tests/csv-hints.ts';
 import type { ScriptVersion } from '../../../../member/api/backtest.ts';
 import type { ViewAnswer, ViewQuestion } from '../../../../member/base/rules/rule-view.ts';
 import type { WireValue } from '../../../../member/base/values/wire-value.ts';
 import { definePipeline } from '../../../../member/pipeline/define.ts';
 import { QueryNode } from '../../../../member/pipeline/nodes/query/query.ts';
-import { readBy } from '../../../../member/pipeline/task-data.ts';
 import { jsonVars } from '../../../../member/tasks/json-vars.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import type { Seen, ViewState } from '../../../shared/rule-view/use-view.ts';
@@ -33,8 +33,8 @@ interface Answered {
 /** Replays the script in `asked` on the chosen data. With null, nothing runs. */
 export function useSampleView(asked: ViewQuestion<ScriptVersion> | null, choice: DataChoice): SampleView {
   const question = useStable(asked);
-  const { measurement, lagMs } = useMemo(() => scriptNeeds(question?.draft), [question]);
-  const source = useStable(question && chosenSource(choice, measurement));
+  const { hints, lagMs } = useMemo(() => scriptNeeds(question?.draft), [question]);
+  const source = useStable(question && chosenSource(choice, hints));
   const { data, error } = useTryData(source);
   const [answered, setAnswered] = useState<Answered | null>(null);
 
@@ -95,22 +95,22 @@ function replayInput(question: ViewQuestion<ScriptVersion>, data: TryData, restM
   };
 }
 
-function chosenSource({ kind, text, recording, test }: DataChoice, measurement: string): TrySource | null {
-  if (kind === 'lines') return text.trim() === '' ? null : { kind, text, measurement };
+function chosenSource({ kind, text, recording, test }: DataChoice, hints: CsvHints): TrySource | null {
+  if (kind === 'lines') return text.trim() === '' ? null : { kind, text, hints };
   if (kind === 'test') return test && { kind, path: test.path };
   return kind === 'recording' && recording !== null ? { kind, ...recording } : null;
 }
 
-/** The measurement for pasted CSV, and the time after a point by which every query has read it. */
-function scriptNeeds(version: ScriptVersion | undefined): { readonly measurement: string; readonly lagMs: number } {
+/** The hints for pasted CSV, and the time after a point by which every query has read it. */
+function scriptNeeds(version: ScriptVersion | undefined): { readonly hints: CsvHints; readonly lagMs: number } {
   const vars = jsonVars(version?.vars as WireValue | undefined);
   const defined = vars.ok ? definePipeline(version?.script ?? '', { vars: vars.value }) : vars;
-  if (!defined.ok) return { measurement: '', lagMs: 0 };
+  if (!defined.ok) return { hints: csvHintsOf([]), lagMs: 0 };
 
   const definition = defined.value;
   const queries = definition.nodes.filter((node) => node instanceof QueryNode);
   return {
-    measurement: readBy({ definition, dbrps: [] })[0]?.name ?? definition.measurements[0] ?? '',
+    hints: csvHintsOf([definition]),
     lagMs: Math.max(0, ...queries.map(({ everyNs, offsetNs }) => Number((everyNs + offsetNs) / 1_000_000n))),
   };
 }
