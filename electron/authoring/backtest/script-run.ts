@@ -60,6 +60,8 @@ interface RunOptions {
 const limits = { ...testLimits, timeMs: Infinity, work: Infinity, alerts: Infinity };
 const sliceRows = 4_096;
 
+export const noBounds = (): Bounds => new Bounds(limits, () => 0);
+
 export class ScriptRun {
   readonly script: PreparedScript;
   readonly definition: PipelineDefinition;
@@ -96,7 +98,7 @@ export class ScriptRun {
 
   static startPrepared(script: PreparedScript, startNs: bigint, options: RunOptions): Result<ScriptRun, string> {
     const { task, definition, dbrps, sideload, zone } = script;
-    const { onRows, observers = [], bounds = new Bounds(limits, () => 0) } = options;
+    const { onRows, observers = [], bounds = noBounds() } = options;
     const isShort = options.bounds !== undefined;
     const isCounted = isShort || onRows !== undefined || observers.length > 0;
 

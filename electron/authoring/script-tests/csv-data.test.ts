@@ -54,7 +54,9 @@ it('does not take line protocol for CSV', () => {
 });
 
 it('names a time that it cannot read', () => {
-  expect(csvToLines('time,v\nnoon,1', { measurement: 'm', tags: [] }).error).toBe('"noon" is not a time such as 2026-03-02T10:01:20Z');
+  expect(csvToLines('time,v\nnoon,1', { measurement: 'm', tags: [] }).error).toBe(
+    '"noon" is not a time such as 2026-03-02T10:01:20Z',
+  );
 });
 
 it.each([

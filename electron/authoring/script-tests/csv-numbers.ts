@@ -8,7 +8,12 @@ const withPoint = /^[-+]?(\d+|[1-9]\d{0,2}(,\d{3})+)(\.\d+)?(e[-+]?\d+)?$/i;
 const withComma = /^[-+]?(\d+|[1-9]\d{0,2}(\.\d{3})+)(,\d+)?(e[-+]?\d+)?$/i;
 
 /** Rewrites the columns that hold only numbers and gaps, except tags. A percentage keeps its number, so `96.5%` is 96.5. */
-export function withPlainNumbers(header: Row, rows: readonly Row[], separator: string, isTag: readonly boolean[]): Result<readonly Row[], string> {
+export function withPlainNumbers(
+  header: Row,
+  rows: readonly Row[],
+  separator: string,
+  isTag: readonly boolean[],
+): Result<readonly Row[], string> {
   const plain = rows.map((row) => [...row]);
   for (const [index, name] of header.entries()) {
     if (isTag[index] === true) continue;

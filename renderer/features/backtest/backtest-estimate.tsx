@@ -13,12 +13,15 @@ export function jobUntilNow({ hours, ...job }: PlannedJob): BacktestJob {
   return { ...job, fromMs: Math.floor((toMs - hours * 3_600_000) / 60_000) * 60_000, toMs };
 }
 
-export function isRunOf(job: BacktestJob, { draft, deployed, influx, hours }: PlannedJob): boolean {
+export type Versions = Pick<BacktestJob, 'draft' | 'deployed'>;
+
+export function hasVersions(job: BacktestJob, { draft, deployed }: Versions): boolean {
+  return job.draft.script === draft.script && job.deployed?.script === deployed?.script;
+}
+
+export function isRunOf(job: BacktestJob, { influx, hours, ...versions }: PlannedJob): boolean {
   return (
-    job.draft.script === draft.script &&
-    job.deployed?.script === deployed?.script &&
-    job.influx === influx &&
-    Math.round((job.toMs - job.fromMs) / 3_600_000) === hours
+    hasVersions(job, versions) && job.influx === influx && Math.round((job.toMs - job.fromMs) / 3_600_000) === hours
   );
 }
 

@@ -23,7 +23,7 @@ const shownIds = 6;
 const shownGaps = 3;
 
 /** What was compared, who is noisiest, and what the figures rest on. */
-export function BacktestFacts({ run: { job, report }, ids, chosen, onChoose }: BacktestFactsProps): ReactElement {
+export function BacktestFacts({ run: { job, report, file }, ids, chosen, onChoose }: BacktestFactsProps): ReactElement {
   const { isNarrow } = useFrame();
   const { draft, deployed } = job;
   const { added, removed } = textDiff(deployed?.script ?? '', draft.script);
@@ -32,6 +32,7 @@ export function BacktestFacts({ run: { job, report }, ids, chosen, onChoose }: B
   const gaps = report.gaps
     .slice(0, shownGaps)
     .map(({ fromMs, toMs }) => `${momentText(fromMs)} to ${momentText(toMs)}`);
+  const range = `${momentText(job.fromMs)} to ${momentText(report.reachedMs)}, ${zone(report.reachedMs)}`;
   return (
     <aside
       aria-label="About this backtest"
@@ -109,7 +110,8 @@ export function BacktestFacts({ run: { job, report }, ids, chosen, onChoose }: B
       <Facts
         title="What was read"
         rows={[
-          ['Range', `${momentText(job.fromMs)} to ${momentText(report.reachedMs)}, ${zone(report.reachedMs)}`],
+          ...(file === null ? [] : [['File', file.name] as const]),
+          ['Range', job.toMs === 0 ? 'unknown' : range],
           ['Points', `${figure(report.points)}, from ${figure(report.series)} series`],
           ...(gaps.length === 0
             ? []

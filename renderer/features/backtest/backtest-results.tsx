@@ -60,14 +60,14 @@ export function BacktestResults({ run, isOutdated }: BacktestResultsProps): Reac
             </b>{' '}
             {report.error}
           </p>
-          {hasRead && (
+          {hasRead && run.file === null && (
             <Button onClick={() => startBacktest(bridge, job, report)}>
               Resume from {momentText(report.reachedMs)}
             </Button>
           )}
         </div>
       )}
-      {(hasRead || report.status === 'running') && (
+      {(report.points > 0 || report.status === 'running' || (hasRead && run.file === null)) && (
         <div className="shrink-0 border-b border-line-1 px-5 py-2.5">
           <p role="status" aria-label="Backtest result" className="text-md">
             <Sentence parts={story(report, summary, isCompared)} />
@@ -99,7 +99,7 @@ export function BacktestResults({ run, isOutdated }: BacktestResultsProps): Reac
                 onChoose={(day) => setFilter(day === filter.day ? {} : { day })}
               />
               <IncidentList
-                job={job}
+                run={run}
                 summary={summary}
                 incidents={incidents}
                 onClearFilter={Object.keys(filter).length === 0 ? null : () => setFilter({})}

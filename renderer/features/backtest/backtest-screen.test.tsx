@@ -43,3 +43,20 @@ test('a connection keeps a login if asked to, has it at the next start, and send
   enter('Address', 'http://other:8086');
   expect(values()).toEqual(['http://other:8086', '']);
 });
+
+test('a CSV file runs as soon as it is chosen, and its incident has a date and a chart', async () => {
+  const lab = await renderLab('tasks', { screen: 'tasks', views: { tasks: 'backtest' } });
+  const script = `stream|from().measurement('room').groupBy('sensor')|alert().crit(lambda: "degrees" > 30)`;
+  const unsaved = { task: 'hot', script, dbrps: [{ db: 'd', rp: 'r' }], vars: {} };
+  act(() => changeBacktest({ subject: 'hot', unsaved, against: null }));
+  await lab.pass(500);
+
+  const text = 'time,sensor,degrees\n2019-03-02 12:00,7,41\n2019-03-02 12:00,8,19\n2019-03-02 12:01,7,20\n';
+  const file = { name: 'rooms.csv', text: async () => text };
+  fireEvent.change(screen.getByLabelText('CSV file to backtest'), { target: { files: [file] } });
+  await lab.pass(500);
+
+  expect(screen.getByRole('status', { name: 'Backtest result' }).textContent).toMatch(/^The script pages once/);
+  expect(screen.getByRole('region', { name: 'Incident' }).textContent).toMatch(/sensor=7\d Mar 2019.*crit 30/);
+  expect(lab.host.asked.filter(({ name }) => name === 'backtest.sight')).toEqual([]);
+});

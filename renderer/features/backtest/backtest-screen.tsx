@@ -1,11 +1,17 @@
 /** How often a script would have paged somebody, alone or beside the deployed version (backtest.md). */
 import { ArrowLeft, History } from 'lucide-react';
-import type { ReactElement } from 'react';
+import { useEffect, type ReactElement } from 'react';
 import { commandLine } from '../../../electron/contract/shell-word.ts';
 import type { ScriptVersion } from '../../../member/api/backtest.ts';
 import { useHost, useIsLab, useLab } from '../../shared/app/lab-context.tsx';
 import { openScripts, useSession } from '../../shared/app/session.ts';
-import { startBacktest, useBacktest, type BacktestChoice } from '../../shared/backtest/backtest-run.ts';
+import {
+  startBacktest,
+  startCsvBacktest,
+  useBacktest,
+  type BacktestChoice,
+  type BacktestRun,
+} from '../../shared/backtest/backtest-run.ts';
 import { addressWithLogin, useClusterInflux } from '../../shared/backtest/cluster-influx.ts';
 import { useInfluxChoice } from '../../shared/backtest/influx-choice.tsx';
 import { idOfFile } from '../../shared/project/use-project.ts';
@@ -15,7 +21,7 @@ import { StartInflux } from '../../shared/try/start-influx.tsx';
 import { Button } from '../../ui/button.tsx';
 import { OfferCommand } from '../../ui/command-offer.tsx';
 import { EmptyPanel, Foot, LoadingPanel } from '../../ui/panels.tsx';
-import { Estimate, isRunOf, jobUntilNow, type PlannedJob } from './backtest-estimate.tsx';
+import { Estimate, hasVersions, isRunOf, jobUntilNow, type PlannedJob, type Versions } from './backtest-estimate.tsx';
 import { BacktestResults } from './backtest-results.tsx';
 import { BacktestToolbar, rangeName } from './backtest-toolbar.tsx';
 import { useDeployed } from './use-deployed.ts';
@@ -30,14 +36,27 @@ export default function BacktestScreen(): ReactElement {
     subjects?.find(({ draft }) => draft.task === (choice.subject ?? idOfFile(shownTask ?? ''))) ?? subjects?.[0];
   const clusterInflux = useClusterInflux();
   const influx = useInfluxChoice().influx ?? clusterInflux;
-  const isLab = useIsLab();
   const connection = useHost((host) => host.connection?.settings.name);
   const deployed = useDeployed(subject);
-  const planned =
-    subject !== undefined && URL.canParse(influx) && deployed?.ok === true
-      ? planOf(subject.draft, deployed.value, influx, choice)
-      : null;
-  const start = (): void => void (planned !== null && startBacktest(bridge, jobUntilNow(planned)));
+  const { file } = choice;
+  const versions = subject !== undefined && deployed?.ok === true ? versionsOf(subject.draft, deployed.value) : null;
+  const planned = versions !== null && file === null && URL.canParse(influx) ? planOf(versions, influx, choice) : null;
+  const canStart = file === null ? planned !== null : versions !== null;
+  const start = (): void => {
+    if (file !== null && versions !== null) startCsvBacktest(file, versions);
+    else if (planned !== null) startBacktest(bridge, jobUntilNow(planned));
+  };
+
+  // A file costs no server anything, so choosing one is enough to run it.
+  const isFileNew = file !== null && run?.file !== file;
+  useEffect(() => {
+    if (isFileNew) start();
+  });
+
+  const isCurrent = (shown: BacktestRun): boolean =>
+    file === null
+      ? planned !== null && isRunOf(shown.job, planned)
+      : versions !== null && hasVersions(shown.job, versions);
   const against = deployed?.ok && deployed.value ? ['--against', choice.against ?? connection ?? 'deployed.tick'] : [];
   const last = choice.hours % 24 === 0 ? `${choice.hours / 24}d` : `${choice.hours}h`;
   const offer = (
@@ -63,19 +82,14 @@ export default function BacktestScreen(): ReactElement {
         title="Backtest"
         lead={<Button look="ghost" bare icon={ArrowLeft} aria-label="Back to the rule" onClick={openScripts} />}
       />
-      {offer}
-      <BacktestToolbar
-        subjects={subjects ?? []}
-        subject={subject}
-        influx={influx}
-        onRun={planned === null ? null : start}
-      />
+      {file === null && offer}
+      <BacktestToolbar subjects={subjects ?? []} subject={subject} influx={influx} onRun={canStart ? start : null} />
       {deployed?.ok === false && <TroubleLine isBad>{deployed.error}</TroubleLine>}
-      {run !== null && run.job.draft.task === subject?.draft.task ? (
+      {run !== null && run.file === file && run.job.draft.task === subject?.draft.task ? (
         <BacktestResults
           key={`${run.job.toMs} ${run.job.fromMs}`}
           run={run}
-          isOutdated={planned === null ? deployed !== null : !isRunOf(run.job, planned)}
+          isOutdated={deployed !== null && !isCurrent(run)}
         />
       ) : (
         <>
@@ -83,30 +97,7 @@ export default function BacktestScreen(): ReactElement {
             {subjects === null ? (
               <LoadingPanel what="Reading the tasks" />
             ) : (
-              <EmptyPanel
-                icon={History}
-                title="How often would this have woken somebody?"
-                action={
-                  planned !== null ? (
-                    <div className="grid justify-items-center gap-3">
-                      <Estimate of={planned} />
-                      <Button look="primary" onClick={start}>
-                        Run backtest
-                      </Button>
-                    </div>
-                  ) : (
-                    isLab &&
-                    subject !== undefined &&
-                    !URL.canParse(influx) && <StartInflux why="This lab has no InfluxDB of its own." />
-                  )
-                }
-              >
-                {subject === undefined
-                  ? 'There is no task to backtest yet.'
-                  : URL.canParse(influx)
-                    ? `Runs ${subject.draft.task} on the history in ${new URL(influx).host}, ${rangeName(choice.hours).toLowerCase()}.`
-                    : 'Choose the InfluxDB that has the history, above.'}
-              </EmptyPanel>
+              <Invitation task={subject?.draft.task} {...{ influx, planned }} onStart={canStart ? start : null} />
             )}
           </div>
           <Foot>A backtest only reads history. No alert is sent.</Foot>
@@ -116,13 +107,50 @@ export default function BacktestScreen(): ReactElement {
   );
 }
 
-function planOf(
-  own: ScriptVersion,
-  deployed: ScriptVersion | null,
-  address: string,
-  choice: BacktestChoice,
-): PlannedJob {
+interface InvitationProps {
+  readonly task: string | undefined;
+  readonly influx: string;
+  readonly planned: PlannedJob | null;
+  readonly onStart: (() => void) | null;
+}
+
+/** Says what a backtest would run on, until one has run. */
+function Invitation({ task, influx, planned, onStart }: InvitationProps): ReactElement {
+  const { file, hours } = useBacktest();
+  const isLab = useIsLab();
+  const hasData = file !== null || URL.canParse(influx);
+
+  const describe = (): string => {
+    if (task === undefined) return 'There is no task to backtest yet.';
+    if (!hasData) return 'Choose the InfluxDB that has the history, or a CSV file, above.';
+    if (file !== null) return `Runs ${task} on ${file.name}.`;
+    return `Runs ${task} on the history in ${new URL(influx).host}, ${rangeName(hours).toLowerCase()}.`;
+  };
+
+  const action =
+    onStart === null ? (
+      isLab && task !== undefined && !hasData && <StartInflux why="This lab has no InfluxDB of its own." />
+    ) : (
+      <div className="grid justify-items-center gap-3">
+        {planned !== null && <Estimate of={planned} />}
+        <Button look="primary" onClick={onStart}>
+          Run backtest
+        </Button>
+      </div>
+    );
+
+  return (
+    <EmptyPanel icon={History} title="How often would this have woken somebody?" action={action}>
+      {describe()}
+    </EmptyPanel>
+  );
+}
+
+function versionsOf(own: ScriptVersion, deployed: ScriptVersion | null): Versions {
+  return { draft: own.dbrps.length === 0 ? { ...own, dbrps: deployed?.dbrps ?? [] } : own, deployed };
+}
+
+function planOf(versions: Versions, address: string, choice: BacktestChoice): PlannedJob {
   const { skipVerify, hours } = choice;
-  const draft = own.dbrps.length === 0 ? { ...own, dbrps: deployed?.dbrps ?? [] } : own;
-  return { influx: addressWithLogin(address, choice), skipVerify, hours, draft, deployed };
+  return { influx: addressWithLogin(address, choice), skipVerify, hours, ...versions };
 }

@@ -1,11 +1,18 @@
-import { ChevronDown, Database } from 'lucide-react';
+import { ChevronDown, Database, FileSpreadsheet } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useTabsState } from '../../shared/app/cluster-tabs.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
-import { changeBacktest, useBacktest, type BacktestRun } from '../../shared/backtest/backtest-run.ts';
+import {
+  changeBacktest,
+  chooseCsv,
+  csvEndings,
+  useBacktest,
+  type BacktestRun,
+} from '../../shared/backtest/backtest-run.ts';
 import { InfluxDialog } from '../../shared/backtest/influx-choice.tsx';
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
+import { FileButton } from '../../ui/file-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
 import { useNow } from '../../ui/use-now.ts';
@@ -26,7 +33,7 @@ interface BacktestToolbarProps {
 }
 
 export function BacktestToolbar({ subjects, subject, influx, onRun }: BacktestToolbarProps): ReactElement {
-  const { run, hours } = useBacktest();
+  const { run, hours, file } = useBacktest();
   const [isAsking, setAsking] = useState(false);
   return (
     <div className="flex min-h-11 shrink-0 flex-wrap items-center gap-2 border-b border-line-1 py-1.5 pr-3.5 pl-5">
@@ -41,18 +48,29 @@ export function BacktestToolbar({ subjects, subject, influx, onRun }: BacktestTo
         }))}
       />
       <Against isSame={!subject?.deployed} />
-      <Button icon={Database} spokenName="Choose InfluxDB" onClick={() => setAsking(true)}>
-        {URL.canParse(influx) ? new URL(influx).host : 'Choose InfluxDB'}
-      </Button>
-      <Choice
-        label=""
-        value={rangeName(hours)}
-        items={ranges.map((each) => ({
-          name: rangeName(each),
-          isChecked: each === hours,
-          run: () => changeBacktest({ hours: each }),
-        }))}
-      />
+      {file === null ? (
+        <>
+          <Button icon={Database} spokenName="Choose InfluxDB" onClick={() => setAsking(true)}>
+            {URL.canParse(influx) ? new URL(influx).host : 'Choose InfluxDB'}
+          </Button>
+          <Choice
+            label=""
+            value={rangeName(hours)}
+            items={ranges.map((each) => ({
+              name: rangeName(each),
+              isChecked: each === hours,
+              run: () => changeBacktest({ hours: each }),
+            }))}
+          />
+        </>
+      ) : (
+        <Button icon={Database} onClick={() => changeBacktest({ file: null })}>
+          Use InfluxDB
+        </Button>
+      )}
+      <FileButton label="CSV file to backtest" accept={csvEndings} icon={FileSpreadsheet} onFile={chooseCsv}>
+        <span className="max-w-56 truncate">{file?.name ?? 'CSV file'}</span>
+      </FileButton>
       <span className="ml-auto flex items-center gap-3 text-xs text-ink-2">
         {run?.report.status === 'running' ? (
           <Progress run={run} />
@@ -121,13 +139,13 @@ function Progress({ run: { job, report, began, cancel } }: { readonly run: Backt
   const leftMs = ((now - began.at) * (job.toMs - report.reachedMs)) / (report.reachedMs - began.fromMs);
   return (
     <>
-      <span className="num">
+      <span className="num" hidden={allMs === 0}>
         <b className="font-semibold">
           {Math.floor(doneMs / unitMs)} of {Math.round(allMs / unitMs)} {unit}
         </b>
         {now - began.at > 2_000 && Number.isFinite(leftMs) && `, about ${lengthText(leftMs)} left`}
       </span>
-      <Bar label="History read" fraction={doneMs / allMs} className="w-32" />
+      <Bar label="History read" fraction={allMs === 0 ? 0 : doneMs / allMs} className="w-32" />
       <Button onClick={cancel}>Cancel</Button>
     </>
   );

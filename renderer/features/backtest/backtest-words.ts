@@ -1,12 +1,15 @@
 import { timesText, type BacktestReport, type BacktestSummary } from '../../../electron/contract/backtest-summary.ts';
 import { session } from '../../shared/app/session.ts';
 import { counted, hourMinute } from '../../state/selectors/words.ts';
+import { wallNow } from '../../ui/clock.ts';
 import { lengthText } from '../../../member/base/time/duration.ts';
 
-/** Such as `17 Feb`. */
+/** Such as `17 Feb`. A day of another year names it. */
 export function dayText(at: number): string {
   const zone = session.getState().clockZone === 'utc' ? { timeZone: 'UTC' } : {};
-  return new Date(at).toLocaleDateString('en-GB', { day: 'numeric', month: 'short', ...zone });
+  const yearOf = (ms: number): string => new Date(ms).toLocaleDateString('en-GB', { year: 'numeric', ...zone });
+  const day = new Date(at).toLocaleDateString('en-GB', { day: 'numeric', month: 'short', ...zone });
+  return yearOf(at) === yearOf(wallNow()) ? day : `${day} ${yearOf(at)}`;
 }
 
 export const momentText = (at: number): string => `${dayText(at)} ${hourMinute(at)}`;

@@ -1,21 +1,21 @@
 import { ListChecks, ZoomOut } from 'lucide-react';
-import { useState, type ComponentProps, type PointerEvent, type ReactElement } from 'react';
+import { useState, type PointerEvent, type ReactElement } from 'react';
 import { criticalMs, timesText, type Incident } from '../../../electron/contract/backtest-summary.ts';
 import type { BacktestJob } from '../../../member/api/backtest.ts';
 import { groupOf, type RuleView, type ViewGroup } from '../../../member/base/rules/rule-view.ts';
 import { longestWindow } from '../../../electron/authoring/backtest/compare-alerts.ts';
 import { lengthText } from '../../../member/base/time/duration.ts';
-import { err } from '../../../member/base/errors/result.ts';
-import { useIsLab, useLab } from '../../shared/app/lab-context.tsx';
+import { useIsLab } from '../../shared/app/lab-context.tsx';
+import type { BacktestRun } from '../../shared/backtest/backtest-run.ts';
 import { chartThresholds, lineOf } from '../../shared/rule-view/chart-parts.ts';
 import { TimeChart, type ChartFrame, type ChartLane } from '../../shared/chart/time-chart.tsx';
 import { troubleHeadline } from '../../shared/rule-view/view-parts.tsx';
-import { useRuleView } from '../../shared/rule-view/use-view.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { SaveTestDialog } from '../../shared/try/save-test-dialog.tsx';
 import { hourMinute } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { dayText } from './backtest-words.ts';
+import { useIncidentData } from './use-incident-data.ts';
 
 interface IncidentProps {
   readonly job: BacktestJob;
@@ -27,17 +27,16 @@ interface Range {
   readonly toMs: number;
 }
 
-export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
-  const { bridge } = useLab();
+export function IncidentDetail({
+  run,
+  incident,
+}: {
+  readonly run: BacktestRun;
+  readonly incident: Incident;
+}): ReactElement {
+  const { job } = run;
   const around = rangeAround(job, incident);
-  const question = { draft: job.draft, saved: job.deployed, wanted: [{ id: incident.id, tags: incident.tags }] };
-  const backtest = { influx: job.influx, skipVerify: job.skipVerify };
-  const { seen, trouble } = useRuleView(question, {
-    toMs: around.toMs,
-    lengthMs: Math.max(1_000, around.toMs - around.fromMs),
-    only: incident.tags,
-    backtest,
-  });
+  const { seen, trouble, readData } = useIncidentData(run, incident, around);
   const group = seen === null ? undefined : groupOf(seen.sight, incident);
   const isLab = useIsLab();
   const [isSaving, setSaving] = useState(false);
@@ -46,10 +45,6 @@ export function IncidentDetail({ job, incident }: IncidentProps): ReactElement {
   const { draft } = job;
   const hasNoValues = seen !== null && (group === undefined || seen.sight.kind !== 'value');
 
-  const readData: ComponentProps<typeof SaveTestDialog>['readData'] = async () => {
-    const sample = await bridge.request('backtest.sample', { ...job, ...around, tags: incident.tags });
-    return sample.ok ? sample : err(sample.error.message);
-  };
   const told = (who: string, own: Incident['pages']['draft']): string =>
     own.length === 0
       ? `${who} does not page.`

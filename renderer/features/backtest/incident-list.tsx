@@ -5,7 +5,7 @@ import {
   type BacktestSummary,
   type Incident,
 } from '../../../electron/contract/backtest-summary.ts';
-import type { BacktestJob } from '../../../member/api/backtest.ts';
+import type { BacktestRun } from '../../shared/backtest/backtest-run.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { figure } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -16,7 +16,7 @@ import { momentText } from './backtest-words.ts';
 import { IncidentDetail } from './incident-detail.tsx';
 
 interface IncidentListProps {
-  readonly job: BacktestJob;
+  readonly run: BacktestRun;
   readonly summary: BacktestSummary;
   readonly incidents: readonly Incident[];
   readonly onClearFilter: (() => void) | null;
@@ -26,9 +26,9 @@ const pageSize = 200;
 const keyOf = ({ id, fromMs }: Incident): string => `${fromMs} ${id}`;
 const signs = { lost: -1, gained: 1 } as const;
 
-export function IncidentList({ job, summary, incidents, onClearFilter }: IncidentListProps): ReactElement {
+export function IncidentList({ run, summary, incidents, onClearFilter }: IncidentListProps): ReactElement {
   const { isSlim } = useFrame();
-  const isCompared = job.deployed !== null;
+  const isCompared = run.job.deployed !== null;
   const [kind, setKind] = useState<'all' | 'lost' | 'gained'>('all');
   const [wanted, setWanted] = useState<string | null>(null);
   const [limit, setLimit] = useState(pageSize);
@@ -123,7 +123,7 @@ export function IncidentList({ job, summary, incidents, onClearFilter }: Inciden
           </Button>
         )}
       </section>
-      {chosen !== undefined && <IncidentDetail key={keyOf(chosen)} job={job} incident={chosen} />}
+      {chosen !== undefined && <IncidentDetail key={keyOf(chosen)} run={run} incident={chosen} />}
     </div>
   );
 }

@@ -106,18 +106,18 @@ export function HandlerPane({
           )}
           {inForm?.ok === true && (
             <fieldset disabled={!read.ok || !canChange} className="min-w-0 disabled:opacity-60">
-<UnreadFieldsContext value={editing.reportUnread}>
-              <HandlerForm
-                key={editing.editorKey}
-                handler={inForm.value}
-                topics={isNew ? topics : null}
-                events={events}
-                service={editing.service.fields}
-                refusal={refusal}
-                onSet={(path, value) => editing.setText(withValue(text, path, value))}
-                onKind={(kind) => editing.setText(withKind(text, kind))}
-              />
-</UnreadFieldsContext>
+              <UnreadFieldsContext value={editing.reportUnread}>
+                <HandlerForm
+                  key={editing.editorKey}
+                  handler={inForm.value}
+                  topics={isNew ? topics : null}
+                  events={events}
+                  service={editing.service.fields}
+                  refusal={refusal}
+                  onSet={(path, value) => editing.setText(withValue(text, path, value))}
+                  onKind={(kind) => editing.setText(withKind(text, kind))}
+                />
+              </UnreadFieldsContext>
             </fieldset>
           )}
           <Warnings text={text} />

@@ -217,7 +217,10 @@ function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData
 
   const missing = findMissingOption(handler);
   if (missing !== undefined)
-    return { field: `options.${missing.name}`, message: `Enter the ${missing.what}. The handler can’t send without it.` };
+    return {
+      field: `options.${missing.name}`,
+      message: `Enter the ${missing.what}. The handler can’t send without it.`,
+    };
 
   const masked = maskedOption(handler);
   if (masked !== undefined) {

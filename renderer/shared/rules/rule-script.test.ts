@@ -217,7 +217,7 @@ describe('in the real engine', () => {
       fc.property(near, few, steady, (limits, value, take) => {
         const isBroken = (one: Limit): boolean => one.value !== null && holds[one.is](value, one.value);
         const level = isBroken(limits.crit) ? 'CRITICAL' : isBroken(limits.warn) ? 'WARNING' : null;
-        const fired = firedBy({ ...cpu, limits, take }, 12, () => value);
+        const fired = firedBy({ ...cpu, limits, take }, 22, () => value);
         expect(fired.map((alert) => alert.level)).toEqual(level === null ? [] : [level]);
       }),
       { numRuns: 60 },

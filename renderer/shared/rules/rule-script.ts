@@ -7,7 +7,16 @@ import { expectDataVar } from '../../../member/health/tasks/task-counters.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { formatProgram } from '../../../member/tick/syntax/printer.ts';
 import { readRule } from './read-rule.ts';
-import { amountOf, isFromSums, needsFullWindow, nodeOf, percentileOf, secondsOf, type Rule, type RuleLevel } from './rule.ts';
+import {
+  amountOf,
+  isFromSums,
+  needsFullWindow,
+  nodeOf,
+  percentileOf,
+  secondsOf,
+  type Rule,
+  type RuleLevel,
+} from './rule.ts';
 import { referenceLiteral, stringLiteral } from './tick-literals.ts';
 
 const levels = ['warn', 'crit'] as const;

@@ -141,8 +141,11 @@ export function needsFullWindow({ kind, take, limits }: Rule): boolean {
 
   const provenSide = provenByPart[take];
   if (provenSide === undefined) return false;
-  return kind === 'relative' || [limits.warn, limits.crit].some(({ is }) => !is.startsWith(provenSide));
+  return kind === 'relative' || usedLimits(limits).some(({ is }) => !is.startsWith(provenSide));
 }
+
+const usedLimits = ({ warn, crit }: Rule['limits']): readonly Limit[] =>
+  [warn, crit].filter(({ value }) => value !== null);
 
 const provenByPart: Readonly<Partial<Record<Calculation, '<' | '>'>>> = { sum: '>', count: '>', max: '>', min: '<' };
 

@@ -1,5 +1,6 @@
 /** Runs one script on sample data, and measures how long that takes. The worker calls this, and so do tests. */
 import type { ViewAnswer, ViewQuestion } from '../../../member/base/rules/rule-view.ts';
+import { backtestCsv, type CsvJob, type CsvNotice } from '../../../electron/authoring/backtest/csv-backtest.ts';
 import type { PreviewInput } from '../../../electron/authoring/preview/input.ts';
 import type { PreviewOutcome } from '../../../electron/authoring/preview/outcome.ts';
 import { preview } from '../../../electron/authoring/preview/preview.ts';
@@ -26,12 +27,15 @@ export interface SeeInput {
   readonly nowMs: number;
 }
 
-/** What the worker does with a message. */
-export function runInWorker(input: TryInput | SeeInput): Tried | ViewAnswer {
-  if (!('question' in input)) return runTry(input);
+export type WorkerInput = TryInput | SeeInput | CsvJob;
+
+/** The worker's answers to a message. Only a backtest has more than one. */
+export function runInWorker(input: WorkerInput): Iterable<Tried | ViewAnswer | CsvNotice> {
+  if ('csv' in input) return backtestCsv(input);
+  if (!('question' in input)) return [runTry(input)];
 
   const wallNs = BigInt(Math.round(input.nowMs)) * 1_000_000n;
-  return seeSample(input.question, { ...input.sample, wallNs }, () => performance.now());
+  return [seeSample(input.question, { ...input.sample, wallNs }, () => performance.now())];
 }
 
 export function runTry(input: TryInput): Tried {

@@ -2,6 +2,7 @@
  * Runs scripts in a worker, one at a time. Nothing is sent, and no task is created. An unresponsive worker is
  * terminated, and the next script gets a new one.
  */
+import type { CsvJob, CsvNotice } from '../../../electron/authoring/backtest/csv-backtest.ts';
 import type { ViewAnswer } from '../../../member/base/rules/rule-view.ts';
 import type { SeeInput, Tried, TryInput } from './run-try.ts';
 
@@ -17,9 +18,11 @@ let waiting: readonly Asked[] = [];
 let running: Asked | null = null;
 let worker: Worker | null = null;
 
+const newWorker = (): Worker => new Worker(new URL('./try-worker.ts', import.meta.url), { type: 'module' });
+
 function prepareTry(): Worker {
   if (worker !== null) return worker;
-  worker = new Worker(new URL('./try-worker.ts', import.meta.url), { type: 'module' });
+  worker = newWorker();
   worker.onerror = forget;
   return worker;
 }
@@ -43,6 +46,19 @@ export function startSeeing(input: SeeInput, done: (answer: ViewAnswer) => void)
     else if (result.outcome.kind === 'refused')
       done({ kind: 'failed', cause: 'script', message: result.outcome.message });
   });
+}
+
+/** A backtest has no time limit, so it gets a worker of its own. Returns a function that ends that worker. */
+export function followCsvBacktest(job: CsvJob, listener: (notice: CsvNotice) => void): () => void {
+  const own = newWorker();
+  own.onmessage = ({ data }: MessageEvent<CsvNotice>) => listener(data);
+  own.onerror = ({ message }) => listener({ kind: 'failed', message: message || 'its worker did not start' });
+  own.postMessage(job);
+
+  return () => {
+    own.onmessage = null;
+    own.terminate();
+  };
 }
 
 /** Returns a function that cancels the run. Once cancelled, a queued run never starts and `done` is never called. */

@@ -11,17 +11,24 @@ import { localZone } from '../../../../member/base/time/time-zone.ts';
 import { formatBatch } from '../../../../member/influx/batch-json.ts';
 import type { Block } from '../../../../member/influx/block.ts';
 import { formatRow } from '../../../../member/influx/line-protocol/write.ts';
+import { changesOf, Gaps, troublesOf } from '../../backtest/run-report.ts';
 import { ScriptRun } from '../../backtest/script-run.ts';
 import { projectOf } from '../project/project-root.ts';
 import { projectSideload, type ProjectSideload } from '../project/project-sideload.ts';
-import { BatchQueries, during, estimatePoints, nsOf, streamPieces, streamSources, type TimeRange } from './data-pieces.ts';
+import {
+  BatchQueries,
+  during,
+  estimatePoints,
+  nsOf,
+  streamPieces,
+  streamSources,
+  type TimeRange,
+} from './data-pieces.ts';
 import { emptyQueryReason } from './empty-query.ts';
 import type { InfluxReader } from './influx-reader.ts';
 import { RecentPoints } from './recent-points.ts';
 
 const hourMs = 3_600_000;
-/** A shorter silence is not reported as a gap in the data. */
-const shortestGapMs = 900_000;
 
 function sideloadOf(job: BacktestJob, version: LevelChange['version']): ProjectSideload {
   const { script, vars } = job[version] ?? job.draft;
@@ -98,7 +105,7 @@ export async function* backtest(job: BacktestJob, influx: InfluxReader): AsyncGe
       gaps: sources.length === 0 ? [] : gaps.in(blocks, toMs === job.toMs ? toMs : null),
     };
   }
-  const troubles = versions.flatMap(({ version, run }) => run.troubles().map((text) => `In the ${version}, ${text}`));
+  const troubles = versions.flatMap(troublesOf);
   const unread = new Set(versions.flatMap(({ version }) => sideloadOf(job, version).warnings));
   const empty = points === 0 ? ['InfluxDB has no points for this script in this time.'] : [];
   const late = points === 0 ? [] : await lateDataWarnings(runs[0], job, influx);
@@ -123,53 +130,6 @@ export function* hours({
   toMs,
 }: TimeRange): Generator<{ readonly toMs: number; readonly blocks: readonly Block[] }> {
   for (let at = fromMs; at < toMs; at += hourMs) yield { toMs: Math.min(toMs, at + hourMs), blocks: [] };
-}
-
-function changesOf({
-  version,
-  run,
-}: {
-  readonly version: LevelChange['version'];
-  readonly run: ScriptRun;
-}): LevelChange[] {
-  const changes = run.takeChanges();
-  if (!changes.ok) throw new Error(`in the ${version}, ${changes.error}`);
-  return changes.value.map(({ timeNs, id, level, message, tags }) => ({
-    version,
-    at: Number(timeNs / 1_000_000n),
-    id,
-    level,
-    message,
-    tags,
-  }));
-}
-
-/** Finds the times without any point. It looks at one point a minute. */
-export class Gaps {
-  private lastMs: number;
-
-  constructor(fromMs: number) {
-    this.lastMs = fromMs;
-  }
-
-  in(blocks: readonly Block[], endMs: number | null): TimeRange[] {
-    const times = endMs === null ? [] : [endMs];
-    for (const { seconds } of blocks) {
-      for (let row = 0, next = -Infinity; row < seconds.length; row++) {
-        const second = seconds[row] ?? 0;
-        if (second < next) continue;
-        times.push(second * 1_000);
-        next = second + 60;
-      }
-    }
-    return times
-      .sort((a, b) => a - b)
-      .flatMap((toMs) => {
-        const fromMs = this.lastMs;
-        this.lastMs = toMs;
-        return toMs - fromMs < shortestGapMs ? [] : [{ fromMs, toMs }];
-      });
-  }
 }
 
 /** A sample is sent to the window in one message, and may be saved as a test. */

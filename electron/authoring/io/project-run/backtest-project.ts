@@ -7,7 +7,8 @@ import type { BacktestNotice, ProjectJob } from '../../../../member/api/backtest
 import type { ProjectFile } from '../../../../member/api/project.ts';
 import { errorText } from '../../../../member/base/errors/error-text.ts';
 import type { Block } from '../../../../member/influx/block.ts';
-import { Gaps, hours } from '../backtest/backtest.ts';
+import { Gaps } from '../../backtest/run-report.ts';
+import { hours } from '../backtest/backtest.ts';
 import { BatchQueries, during, streamPieces, streamSources } from '../backtest/data-pieces.ts';
 import type { InfluxReader } from '../backtest/influx-reader.ts';
 import { projectOf } from '../project/project-root.ts';

@@ -15,9 +15,7 @@ export type HistoryRow = { readonly key: string; readonly at: number } & (
 export function entryRows(entries: readonly HistoryEntry[], seen: readonly AlertRecord[]): readonly HistoryRow[] {
   const byId = grouped(seen, ({ event }) => event);
   const traceOf = (entry: HistoryChange): AlertRecord | undefined =>
-    byId
-      .get(entry.id)
-      ?.find((trace) => isTraceOf(entry, trace));
+    byId.get(entry.id)?.find((trace) => isTraceOf(entry, trace));
   return entries.map((entry) => ({
     key: entry.key,
     at: Date.parse(entry.time),

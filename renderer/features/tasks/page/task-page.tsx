@@ -110,8 +110,8 @@ export function TaskPage(props: TaskPageProps): ReactElement {
       )}
       {!isErrorInForm && <SaveError saving={saving} />}
       <UnreadFieldsContext value={report}>
-<PageBody {...{ draft, task, destination, counters, tab }} onEditScript={() => setTab('script')} />
-</UnreadFieldsContext>
+        <PageBody {...{ draft, task, destination, counters, tab }} onEditScript={() => setTab('script')} />
+      </UnreadFieldsContext>
       {task !== undefined && <OfferCommand line={commandLine('kapacitor', 'show', task.id)} />}
       {destination.service.dialog}
     </div>

@@ -1,9 +1,10 @@
 /** Chooses the data that a rule's view replays. */
 import { ChevronDown } from 'lucide-react';
-import type { ReactElement, Ref } from 'react';
-import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
+import { useRef, type ReactElement, type Ref } from 'react';
+import { chooseCsv, csvEndings, openBacktest } from '../../../shared/backtest/backtest-run.ts';
 import { fileName, idOfFile, useProject } from '../../../shared/project/use-project.ts';
 import { Button } from '../../../ui/button.tsx';
+import { FileField } from '../../../ui/file-button.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
 import { ranges, useDataChoice } from './data-choice.ts';
@@ -50,6 +51,14 @@ export function DataMenu({
     run: () => openBacktest({ subject: draft.task, unsaved: draft }),
   };
 
+  const csvField = useRef<HTMLInputElement>(null);
+  const csv = { name: 'CSV file', detail: 'backtest an export', run: () => csvField.current?.click() };
+
+  const backtestFile = (file: File): Promise<void> => {
+    backtest.run();
+    return chooseCsv(file);
+  };
+
   const names = {
     recent: recent.find(({ isChecked }) => isChecked)?.name,
     lines: 'Pasted lines',
@@ -58,16 +67,19 @@ export function DataMenu({
   };
 
   return (
-    <ButtonMenu
-      label="Data"
-      width={240}
-      groups={[recent, samples, [backtest]]}
-      trigger={
-        <Button ref={ref} aria-label={`Data: ${names[kind]}`} className="max-w-44 shrink-0">
-          <span className="truncate">{names[kind]}</span>
-          <Icon of={ChevronDown} size={13} className="shrink-0" />
-        </Button>
-      }
-    />
+    <>
+      <FileField ref={csvField} label="CSV file to backtest" accept={csvEndings} onFile={backtestFile} />
+      <ButtonMenu
+        label="Data"
+        width={240}
+        groups={[recent, samples, [backtest, csv]]}
+        trigger={
+          <Button ref={ref} aria-label={`Data: ${names[kind]}`} className="max-w-44 shrink-0">
+            <span className="truncate">{names[kind]}</span>
+            <Icon of={ChevronDown} size={13} className="shrink-0" />
+          </Button>
+        }
+      />
+    </>
   );
 }
