@@ -28,7 +28,7 @@ import { curveOf, Readings } from './readings.ts';
 import { chartsOf, describeNode, isolatingTags, startBoundOf, type Charted } from './rule-reading.ts';
 import { SeriesWatch } from './series-watch.ts';
 import { msOf, spellsOf } from './spells.ts';
-import { fixedThresholds } from './standing.ts';
+import { fixedThresholds, recoveryThreshold } from './standing.ts';
 import { receiversOf, stepsOf } from './steps.ts';
 import { explainStop, failureText, findStop, type KnownNames } from './stop.ts';
 import { runningReplayOf, tracesOf, type Watched } from './traces.ts';
@@ -173,7 +173,7 @@ function chooseChart(
 function chartOf(
   charted: Charted | undefined,
   { charts, groups }: Watched,
-): Pick<RuleView, 'captions' | 'chart' | 'field' | 'kind' | 'thresholds'> {
+): Pick<RuleView, 'captions' | 'chart' | 'field' | 'kind' | 'thresholds' | 'recovery'> {
   const term = charted?.own[0];
   const kind = term?.kind === 'state' ? 'state' : 'value';
 
@@ -183,6 +183,7 @@ function chartOf(
     field: term?.value.kind === 'reference' ? term.value.name : null,
     kind: term === undefined ? 'none' : kind,
     thresholds: charted === undefined ? [] : fixedThresholds(charted, groups),
+    recovery: charted && recoveryThreshold(charted),
   };
 }
 

@@ -11,16 +11,36 @@ import type { Charted } from './rule-reading.ts';
 const levelNames = { crit: 'CRITICAL', warn: 'WARNING', info: 'INFO' } as const;
 
 /** The thresholds that are the same for all groups, the most severe first. */
-export function fixedThresholds({ own }: Charted, groups: readonly GroupReadings[]): readonly Threshold[] {
+export function fixedThresholds({ own, terms }: Charted, groups: readonly GroupReadings[]): readonly Threshold[] {
   const found = own.flatMap((term) => {
     if (term.kind !== 'threshold') return [];
 
     const read = groups.find(({ latest }) => latest.has(term))?.latest.get(term)?.threshold;
     const value = read ?? literalNumber(term.threshold);
-    return value === undefined ? [] : [thresholdOf(term, value)];
+    const holdMs = holdMsOf(term, terms);
+    return value === undefined ? [] : [{ ...thresholdOf(term, value), ...(holdMs > 0 && { holdMs }) }];
   });
 
   return [...new Map(found.map((threshold) => [JSON.stringify(threshold), threshold])).values()];
+}
+
+/** Reads a hold such as `"crit_for" * 1s >= 5m`. 0 if the term has none. */
+function holdMsOf(term: Term, terms: readonly Term[]): number {
+  const hold = terms.find((other) => other.state?.kind === 'state_duration' && isConjunct(term, other));
+  return hold?.threshold?.kind === 'duration' ? Number(hold.threshold.ns / 1_000_000n) : 0;
+}
+
+/** The number with which the reset of the lowest level compares the charted value, unless a level has it too. */
+export function recoveryThreshold({ alert, own }: Charted): number | undefined {
+  const lowest = (['info', 'warn', 'crit'] as const).find((level) => alert[level] !== undefined);
+  const charted = own[0] && expressionText(own[0].value);
+  const taken = own.map(({ threshold }) => literalNumber(threshold));
+
+  const numbers = partsOf(lowest && alert[`${lowest}Reset`]).flatMap((part) => {
+    const isOfValue = part.kind === 'binary' && /^[<>]/.test(part.operator) && expressionText(part.left) === charted;
+    return isOfValue ? (literalNumber(part.right) ?? []) : [];
+  });
+  return numbers.find((value) => !taken.includes(value));
 }
 
 function literalNumber(node: Node | undefined): number | undefined {

@@ -35,6 +35,8 @@ export interface Threshold {
   readonly value: number;
   /** Whether it is high values that fire. */
   readonly isAbove: boolean;
+  /** How long it must be crossed before its level is raised. */
+  readonly holdMs?: number;
 }
 
 export interface Spell {
@@ -223,6 +225,8 @@ export interface RuleView {
   readonly field: string | null;
   readonly kind: 'value' | 'state' | 'none';
   readonly thresholds: readonly Threshold[];
+  /** The value at which an alert ends, if that is none of the thresholds. */
+  readonly recovery?: number | undefined;
   readonly savedThresholds: readonly Threshold[];
   /** The changed ones first, and then those nearest to firing. A huge fleet is cut short. */
   readonly groups: readonly ViewGroup[];

@@ -10,7 +10,13 @@ import { useCatalog } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useHasOriginalApi, useIsLab } from '../../shared/app/lab-context.tsx';
-import { lineOf, recordedChanges, recordedSpells, type RecordedChange } from '../../shared/rule-view/chart-parts.ts';
+import {
+  lineOf,
+  recordedChanges,
+  recordedSpells,
+  recoveryLine,
+  type RecordedChange,
+} from '../../shared/rule-view/chart-parts.ts';
 import { TimeChart } from '../../shared/chart/time-chart.tsx';
 import { ViewHeadline, SourceLine, troubleHeadline, TroubleRemedy } from '../../shared/rule-view/view-parts.tsx';
 import { useRuleView, versionOf } from '../../shared/rule-view/use-view.ts';
@@ -143,7 +149,7 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
           endsNow={isOpen}
           height={isOpen ? 190 : 230}
           lines={group !== undefined && view?.kind === 'value' ? [{ ...lineOf(group, 'plain'), name: '' }] : []}
-          thresholds={(view?.thresholds ?? []).map((threshold) => ({
+          thresholds={(view ? [...view.thresholds, ...recoveryLine(view)] : []).map((threshold) => ({
             ...threshold,
             look: isChanged ? 'today' : undefined,
           }))}

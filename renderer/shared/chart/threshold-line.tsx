@@ -1,6 +1,7 @@
 /** A threshold in a chart. If it comes from a var, the user can drag it, or move it with the arrow keys. */
 import { useState, type KeyboardEvent, type PointerEvent, type ReactElement } from 'react';
 import type { Threshold } from '../../../member/base/rules/rule-view.ts';
+import { lengthText } from '../../../member/base/time/duration.ts';
 import type { ValueScale } from './chart-scale.ts';
 import { exactWords, thresholdWords } from '../rule-view/view-words.ts';
 
@@ -11,9 +12,16 @@ export const levelColours = {
   OK: 'var(--kl-alive)',
 } as const;
 
-const names = { CRITICAL: 'Critical threshold', WARNING: 'Warning threshold', INFO: 'Info threshold' } as const;
+const names = {
+  OK: 'Recovery threshold',
+  CRITICAL: 'Critical threshold',
+  WARNING: 'Warning threshold',
+  INFO: 'Info threshold',
+} as const;
 
-export interface ChartThreshold extends Threshold {
+export interface ChartThreshold extends Omit<Threshold, 'level'> {
+  /** `OK` is the recovery threshold. */
+  readonly level: Threshold['level'] | 'OK';
   /** `was` is the saved version's. `today` is one that may have changed since the time in the chart. */
   readonly look?: 'was' | 'today' | 'changed' | undefined;
   readonly onChange?: ((value: number) => void) | undefined;
@@ -28,9 +36,12 @@ interface ThresholdLineProps {
   readonly labelShift: number;
 }
 
-export function thresholdLabel({ look, level, value }: ChartThreshold): string {
-  const word = look === 'was' ? 'was' : thresholdWords[level];
-  return `${look === 'today' ? 'today’s ' : ''}${word} ${exactWords(value)}`;
+export function thresholdLabel({ look, level, value, holdMs }: ChartThreshold): string {
+  if (look === 'was') return `was ${exactWords(value)}`;
+
+  const word = level === 'OK' ? level : thresholdWords[level];
+  const hold = holdMs === undefined ? '' : ` for ${lengthText(holdMs)}`;
+  return `${look === 'today' ? 'today’s ' : ''}${word} ${exactWords(value)}${hold}`;
 }
 
 /** Between a label and the plot. */

@@ -7,7 +7,8 @@ import { levelWords, valueWords } from './view-words.ts';
 import type { ChartThreshold } from '../chart/threshold-line.tsx';
 
 /** The draft's thresholds, and those of the saved version that have moved. */
-export function chartThresholds({ thresholds, savedThresholds }: RuleView): readonly ChartThreshold[] {
+export function chartThresholds(view: RuleView): readonly ChartThreshold[] {
+  const { thresholds, savedThresholds } = view;
   const isIn = (list: readonly Threshold[], { level, value }: Threshold): boolean =>
     list.some((other) => other.level === level && other.value === value);
 
@@ -16,7 +17,14 @@ export function chartThresholds({ thresholds, savedThresholds }: RuleView): read
   return [
     ...thresholds.map((threshold) => (isChanged(threshold) ? { ...threshold, look: 'changed' as const } : threshold)),
     ...earlier.map((threshold) => ({ ...threshold, look: 'was' as const })),
+    ...recoveryLine(view),
   ];
+}
+
+export function recoveryLine({ thresholds: [first], recovery }: RuleView): readonly ChartThreshold[] {
+  return first === undefined || recovery === undefined
+    ? []
+    : [{ level: 'OK', value: recovery, isAbove: !first.isAbove }];
 }
 
 export function lineOf({ key, name, curve = [], bound }: ViewGroup, tone: ChartLine['tone']): ChartLine {

@@ -4,7 +4,7 @@
  */
 import { formatFloatPlain } from '../../../member/base/go/plain-float.ts';
 import { seriesField, seriesKey } from '../../../electron/contract/series/read-series.ts';
-import { amountOf, isFromSums, secondsOf, type Rule } from './rule.ts';
+import { amountOf, holdOf, isFromSums, recoveryOf, secondsOf, type Rule } from './rule.ts';
 import { unitOf } from './rule-words.ts';
 import { isReached } from './unreachable-level.ts';
 
@@ -70,8 +70,8 @@ function calmAndBadSteps(rule: Rule): CalmAndBad<string> {
 }
 
 function cycleSteps(rule: Rule): string {
-  // Each value lasts until a whole window has held nothing else.
-  const hold = seconds(rule.over) + seconds(rule.every) + 1;
+  // Each value lasts until a whole window has held nothing else, and then for the rule's own hold.
+  const hold = seconds(rule.over) + seconds(rule.every) + seconds(holdOf(rule)) + 1;
   if (rule.kind === 'deadman') return `1 for 10s, gap for ${2 * seconds(rule.silence) + 5}s`;
   if (rule.take === 'count') return `1 for ${hold}s, gap for ${hold}s`;
 
@@ -92,8 +92,11 @@ function crossingValues(rule: Rule): CalmAndBad<number> {
   const limits = (['warn', 'crit'] as const).flatMap((level) => amountOf(rule, level) ?? []);
   if (limits.length === 0) return { calm: 10, bad: 90 };
 
-  const low = Math.min(...limits);
-  const high = Math.max(...limits);
+  // The calm value lies beyond the recovery threshold too.
+  const recovery = recoveryOf(rule);
+  const marks = recovery === null ? limits : [...limits, recovery];
+  const low = Math.min(...marks);
+  const high = Math.max(...marks);
   const margin = (limit: number): number => Math.abs(limit) / 2 || 1;
   const staysBelow100 = unitOf(rule) === ' %' && high < 100;
   const above = staysBelow100 ? (high + 100) / 2 : high + margin(high);

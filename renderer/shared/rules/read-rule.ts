@@ -5,6 +5,7 @@ import { formatProgram } from '../../../member/tick/syntax/printer.ts';
 import {
   calculations,
   comparisons,
+  firingSide,
   followingLimits,
   isFromSums,
   nodeOf,
@@ -62,13 +63,13 @@ export function readRule(statements: readonly StatementNode[], base: Rule): Rule
     isAligned: canBeUnaligned ? hasCall('align') : base.isAligned,
     ago: duration('shift', base.ago),
     silence: duration('deadman', base.silence, { argument: 1 }),
-    expectData: kind === 'deadman' ? base.expectData : readExpectData(statements),
+    expectData: kind === 'deadman' ? base.expectData : declaredDuration(statements, expectDataVar),
     onlyChanges: hasCall('stateChangesOnly'),
     message: text('message', ''),
     topic: text('topic', ''),
   };
 
-  if (kind === 'threshold') return { ...rule, limits: readLimits(statements, calls, base) };
+  if (kind === 'threshold') return readThresholds(statements, calls, rule);
   if (kind === 'relative') return { ...rule, ...readChange(statements, calls) };
   return rule;
 }
@@ -139,13 +140,9 @@ function readFilter(calls: readonly CallNode[]): Rule['only'] {
   return { tag: left.name, value: right.value, ...(operator === '!=' && { isNot: true }) };
 }
 
-function readExpectData(statements: readonly StatementNode[]): string {
+function declaredDuration(statements: readonly StatementNode[], name: string): string {
   for (const statement of statements)
-    if (
-      statement.kind === 'declaration' &&
-      statement.name.name === expectDataVar &&
-      statement.value.kind === 'duration'
-    )
+    if (statement.kind === 'declaration' && statement.name.name === name && statement.value.kind === 'duration')
       return statement.value.literal;
   return '';
 }
@@ -164,9 +161,16 @@ function readNumber(node: Node): number | null {
   return node.kind === 'float' || node.kind === 'int' ? Number(node.value) : null;
 }
 
+function readThresholds(statements: readonly StatementNode[], calls: readonly CallNode[], base: Rule): Rule {
+  const rule = { ...base, limits: readLimits(statements, calls, base), hold: declaredDuration(statements, 'hold') };
+  return firingSide(rule) === null ? rule : { ...rule, recovery: declaredNumber(statements, 'recovery') };
+}
+
 function readLimits(statements: readonly StatementNode[], calls: readonly CallNode[], base: Rule): Rule['limits'] {
   const limit = (level: RuleLevel): Limit => {
-    const condition = conditionOf(calls.find(({ name }) => name === level));
+    const whole = conditionOf(calls.find(({ name }) => name === level));
+    // A hold follows the comparison.
+    const condition = whole?.kind === 'binary' && whole.operator === 'AND' ? whole.left : whole;
     const is = comparisons.find((comparison) => condition?.kind === 'binary' && condition.operator === comparison);
     return { is: is ?? base.limits[level].is, value: declaredNumber(statements, level) };
   };

@@ -135,6 +135,8 @@ const rules: fc.Arbitrary<Rule> = fc.record({
   every: duration,
   isAligned: fc.boolean(),
   limits: levelsOf(limit).map(followingLimits),
+  hold: fc.oneof(fc.constant(''), duration),
+  recovery: fc.option(number),
   changes: levelsOf(fc.option(positive)),
   direction: fc.constantFrom('either', 'up', 'down'),
   isPercent: fc.boolean(),
@@ -248,6 +250,26 @@ describe('in the real engine', () => {
   test('a sum that 0.11.0 has written still opens as a form', () => {
     const script = scriptOf({ ...cpu, take: 'sum' }).replace('        .fillPeriod()\n', '');
     expect(ruleOf(script, freshRule)).toEqual({ ...cpu, take: 'sum' });
+  });
+
+  const above = { warn: { is: '>', value: 80 }, crit: { is: '>', value: 90 } };
+  const band = { warn: { is: '<', value: 10 }, crit: { is: '>', value: 90 } };
+
+  test.for([
+    ['a short peak raises nothing', { hold: '2s' }, [95, 95, 50, 95, 95, 50], []],
+    ['each level waits for itself', { hold: '2s' }, [85, 85, 95, 95, 95, 85, 50], ['2 W', '4 C', '5 W', '6 O']],
+    [
+      'a band has no OK between its sides',
+      { hold: '2s', limits: band },
+      [95, 95, 95, 5, 5, 5, 50],
+      ['2 C', '5 W', '6 O'],
+    ],
+    ['a warning lasts until the recovery', { recovery: 70 }, [85, 75, 85, 71, 70, 75], ['0 W', '4 O']],
+    ['so does a page', { recovery: 70 }, [95, 75, 85, 75, 60], ['0 C', '2 W', '4 O']],
+    ['both', { hold: '1s', recovery: 30, limits: onlyCrit('<', 10) }, [5, 5, 20, 5, 29, 30], ['1 C', '5 O']],
+  ])('with a hold or a recovery threshold: %s', ([, part, values, expected]) => {
+    const fired = firedBy({ ...cpu, take: 'point', limits: above, ...part }, values.length, (second) => values[second]);
+    expect(fired.map(({ timeNs, level }) => `${(timeNs - startNs) / 1_000_000_000n} ${level[0]}`)).toEqual(expected);
   });
 
   test('a relative rule fires when the value has changed enough, in the direction that was asked for', () => {

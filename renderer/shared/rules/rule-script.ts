@@ -9,10 +9,13 @@ import { formatProgram } from '../../../member/tick/syntax/printer.ts';
 import { readRule } from './read-rule.ts';
 import {
   amountOf,
+  firingSide,
+  holdOf,
   isFromSums,
   needsFullWindow,
   nodeOf,
   percentileOf,
+  recoveryOf,
   secondsOf,
   type Rule,
   type RuleLevel,
@@ -96,7 +99,7 @@ ${idAndMessage(rule)}${sendingLines(rule)}`,
 };
 
 function alertNode(rule: Rule): string {
-  return `${shownFields(rule)}    |alert()
+  return `${shownFields(rule)}${holdNodes(rule)}    |alert()
 ${idAndMessage(rule)}${levelLines(rule)}${sendingLines(rule)}`;
 }
 
@@ -127,6 +130,9 @@ function varLines(rule: Rule): string {
     const value = amountOf(rule, level);
     return value === null ? [] : [`var ${level} = ${floatText(value)}\n`];
   });
+  const recovery = recoveryOf(rule);
+  if (recovery !== null) lines.push(`var recovery = ${floatText(recovery)}\n`);
+  if (holdOf(rule) !== '') lines.push(`var hold = ${rule.hold}\n`);
   if (rule.expectData !== '') lines.push(`var ${expectDataVar} = ${rule.expectData}\n`);
   return lines.length === 0 ? '' : `${lines.join('')}\n`;
 }
@@ -139,10 +145,48 @@ function breach(rule: Rule, level: RuleLevel): string {
   return `${comparedField(rule)} ${rule.kind === 'relative' ? '>' : rule.limits[level].is} ${level}`;
 }
 
-function levelLines(rule: Rule): string {
+const opposites = { '<': '>=', '<=': '>', '>': '<=', '>=': '<', '==': '!=', '!=': '==' } as const;
+
+const noBreach = (rule: Rule, level: RuleLevel): string => `"value" ${opposites[rule.limits[level].is]} ${level}`;
+
+/** Adds the fields `warn_for` and `crit_for`, with the seconds for which each threshold has been crossed. */
+function holdNodes(rule: Rule): string {
+  if (holdOf(rule) === '') return '';
+
   return usedLevels(rule)
-    .map((level) => `        .${level}(lambda: ${breach(rule, level)})\n`)
+    .map((level) => `    |stateDuration(lambda: ${breach(rule, level)})\n        .as('${level}_for')\n`)
     .join('');
+}
+
+function levelCondition(rule: Rule, level: RuleLevel): string {
+  return holdOf(rule) === '' ? breach(rule, level) : `${breach(rule, level)} AND "${level}_for" * 1s >= hold`;
+}
+
+/**
+ * What ends a level. A hold needs this too, because its count may start again after a restart or an edit, and that must
+ * send no OK. CRITICAL also ends in WARNING, but only once that level's own condition holds.
+ */
+function resetCondition(rule: Rule, level: RuleLevel): string {
+  const used = usedLevels(rule);
+  const recovered =
+    recoveryOf(rule) === null
+      ? used.map((each) => noBreach(rule, each)).join(' AND ')
+      : `"value" ${firingSide(rule) === '>' ? '<=' : '>='} recovery`;
+
+  const canFallToWarning = level === 'crit' && used.includes('warn');
+  return canFallToWarning
+    ? `(${recovered}) OR (${noBreach(rule, 'crit')} AND ${levelCondition(rule, 'warn')})`
+    : recovered;
+}
+
+function levelLines(rule: Rule): string {
+  const hasResets = holdOf(rule) !== '' || recoveryOf(rule) !== null;
+
+  const linesOf = (level: RuleLevel): string => {
+    const reset = hasResets ? `        .${level}Reset(lambda: ${resetCondition(rule, level)})\n` : '';
+    return `        .${level}(lambda: ${levelCondition(rule, level)})\n${reset}`;
+  };
+  return usedLevels(rule).map(linesOf).join('');
 }
 
 /** Adds the fields `rounded` and `limit`, if the message shows them. */

@@ -4,8 +4,11 @@ import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { listed } from '../../state/selectors/words.ts';
 import {
   amountOf,
+  firingSide,
+  holdOf,
   missingIn,
   percentileOf,
+  recoveryOf,
   type Comparison,
   type Rule,
   type RuleLevel,
@@ -37,8 +40,18 @@ export function unitOf(rule: Rule): string {
 }
 
 export function ruleSentence(rule: Rule): readonly StoryPart[] {
-  if (rule.kind === 'deadman') return deadmanSentence(rule);
+  return rule.kind === 'deadman' ? deadmanSentence(rule) : [...levelSentences(rule), ...recoverySentence(rule)];
+}
 
+function recoverySentence(rule: Rule): readonly StoryPart[] {
+  const recovery = recoveryOf(rule);
+  if (recovery === null) return [];
+
+  const verb = comparisonWords[firingSide(rule) === '>' ? '<=' : '>='];
+  return [` OK again when it ${verb} `, { strong: numberText(recovery) + unitOf(rule) }, '.'];
+}
+
+function levelSentences(rule: Rule): readonly StoryPart[] {
   const value = valueParts(rule);
   const within = rule.kind === 'relative' ? ` within ${spaced(rule.ago)}` : '';
   const hasWarn = amountOf(rule, 'warn') !== null;
@@ -85,7 +98,8 @@ function valueParts(rule: Rule): readonly StoryPart[] {
 function levelParts(rule: Rule, level: RuleLevel): readonly StoryPart[] {
   const amount = amountOf(rule, level);
   const verb = rule.kind === 'relative' ? directionWords[rule.direction] : comparisonWords[rule.limits[level].is];
-  return [`${verb} `, { strong: amount === null ? gap : numberText(amount) + unitOf(rule) }];
+  const hold = holdOf(rule) === '' ? [] : [' for at least ', { strong: spaced(rule.hold) }];
+  return [`${verb} `, { strong: amount === null ? gap : numberText(amount) + unitOf(rule) }, ...hold];
 }
 
 /** The condition of the rule's highest level in a few words, such as `p99 ms above 500`. */

@@ -75,6 +75,10 @@ export interface Rule {
   readonly isAligned: boolean;
   /** Used by threshold rules: the threshold for each level. */
   readonly limits: Readonly<Record<RuleLevel, Limit>>;
+  /** Used by threshold rules: how long a threshold must be crossed before its level is raised. Empty for at once. */
+  readonly hold: string;
+  /** Used by threshold rules: an alert lasts until the value is back at this one. See `recoveryOf`. */
+  readonly recovery: number | null;
   /** Used by relative rules: how much the value must change. Null means that the rule does not have this level. */
   readonly changes: Readonly<Record<RuleLevel, number | null>>;
   readonly direction: 'either' | 'up' | 'down';
@@ -121,6 +125,8 @@ export const freshRule: Rule = {
   every: '5s',
   isAligned: true,
   limits: { warn: { is: '<', value: null }, crit: { is: '<', value: null } },
+  hold: '',
+  recovery: null,
   changes: { warn: 20, crit: 50 },
   direction: 'either',
   isPercent: true,
@@ -153,6 +159,31 @@ const provenByPart: Readonly<Partial<Record<Calculation, '<' | '>'>>> = { sum: '
 export function amountOf(rule: Rule, level: RuleLevel): number | null {
   if (rule.kind === 'deadman') return null;
   return rule.kind === 'relative' ? rule.changes[level] : rule.limits[level].value;
+}
+
+/** The side on which all levels of a threshold rule fire. Null if there is no such side, as for a band or `==`. */
+export function firingSide({ kind, limits: { warn, crit } }: Rule): '<' | '>' | null {
+  const side = (['<', '>'] as const).find((sign) => warn.is.startsWith(sign) && crit.is.startsWith(sign));
+  return kind === 'threshold' ? (side ?? null) : null;
+}
+
+/** The recovery threshold. Null if the rule has none, or has no side to come back from. */
+export function recoveryOf(rule: Rule): number | null {
+  return firingSide(rule) === null ? null : rule.recovery;
+}
+
+export const holdOf = ({ kind, hold }: Rule): string => (kind === 'threshold' ? hold : '');
+
+/** A recovery threshold on the firing side would end an alert whose fault lasts. Null if it is on the other side. */
+export function recoveryProblem(rule: Rule): string | null {
+  const recovery = recoveryOf(rule);
+  const limits = usedLimits(rule.limits).flatMap(({ value }) => value ?? []);
+  if (recovery === null || limits.length === 0) return null;
+
+  const firesAbove = firingSide(rule) === '>';
+  const nearest = firesAbove ? Math.min(...limits) : Math.max(...limits);
+  const isHealthy = firesAbove ? recovery < nearest : recovery > nearest;
+  return isHealthy ? null : `The recovery threshold must be ${firesAbove ? 'below' : 'above'} ${nearest}.`;
 }
 
 export function withAmount(rule: Rule, level: RuleLevel, value: number | null): Rule {

@@ -5,9 +5,11 @@ import {
   amountOf,
   calculations,
   comparisons,
+  firingSide,
   hasDividingInterval,
   isFromSums,
   percentileOf,
+  recoveryProblem,
   withAmount,
   withFittingInterval,
   withKind,
@@ -128,6 +130,7 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
       ) : (
         <DurationChoice label="For" value={rule.silence} onChange={(silence) => set({ silence })} />
       )}
+      {rule.kind === 'threshold' && <FlappingFields {...props} />}
       {testsValues && rule.take === 'ratio' && (
         <NameField
           label={`Divide ${rule.field || 'it'} by`}
@@ -138,6 +141,26 @@ export function ConditionFields(props: RulePartProps & { readonly step: number }
       )}
       {testsValues && <RareFields {...props} />}
       <LevelWarnings {...props} />
+    </>
+  );
+}
+
+/** The two ways to keep a value near its threshold from paging again and again. */
+function FlappingFields({ rule, set, step }: RulePartProps & { readonly step: number }): ReactElement {
+  return (
+    <>
+      <DurationChoice label="For at least" none="no time" value={rule.hold} onChange={(hold) => set({ hold })} />
+      {firingSide(rule) !== null && (
+        <NumberInput
+          label="Recovers at"
+          glyph={<SeverityGlyph of="OK" size={13} />}
+          value={rule.recovery}
+          problem={recoveryProblem(rule)}
+          onChange={(recovery) => set({ recovery })}
+          step={step}
+          unit={unitOf(rule)}
+        />
+      )}
     </>
   );
 }

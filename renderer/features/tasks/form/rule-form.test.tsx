@@ -77,6 +77,20 @@ test.for([
   expect([words(), isOff()]).toEqual([expect.stringContaining('is below 0.125 %'), false]);
 });
 
+test('has a hold and a recovery threshold, which must be on the healthy side', async () => {
+  await newTask();
+  const isOff = () => screen.getByRole('button', { name: 'Save' }).getAttribute('aria-disabled') === 'true';
+  type('spinbutton', 'Critical at', '10');
+  type('combobox', 'For at least', '5m');
+  type('spinbutton', 'Recovers at', '10');
+  expect(screen.getByText('The recovery threshold must be above 10.')).toBeTruthy();
+  expect(isOff()).toBe(true);
+
+  type('spinbutton', 'Recovers at', '25');
+  expect(words()).toMatch(/is below 10 % for at least 5 min\. OK again when it is at least 25 %\.$/);
+  expect(isOff()).toBe(false);
+});
+
 test('proposes a field even if a threshold is typed before the data has been read', async () => {
   const lab = await renderLab('topology');
   const request = lab.host.bridge.request.bind(lab.host.bridge);

@@ -55,26 +55,35 @@ interface FieldProps<T> {
 export function DurationField({
   value,
   onChange,
+  none,
   ...field
-}: FieldProps<string> & { readonly autoFocus?: boolean }): ReactElement {
-  const { text, error, type } = useTyped({ ...field, value, onChange }, spaced, readDuration);
-  return <TextField {...field} value={text} error={error} onChange={type} />;
+}: FieldProps<string> & { readonly autoFocus?: boolean; readonly none?: string | undefined }): ReactElement {
+  const read = (typed: string) => (none !== undefined && typed.trim() === '' ? { value: '' } : readDuration(typed));
+  const { text, error, type } = useTyped({ ...field, value, onChange }, spaced, read);
+  return <TextField {...field} value={text} placeholder={none} error={error} onChange={type} />;
 }
 
 const usualDurations = ['10s', '30s', '1m', '5m', '15m', '1h'];
 
-/** Offers the usual durations, and lets the user type any other. */
-export function DurationChoice(field: FieldProps<string>): ReactElement {
-  const [isTyping, setTyping] = useState(false);
-  if (isTyping) return <DurationField {...field} autoFocus />;
+const otherDuration = 'other';
 
-  const durations = [...new Set([...usualDurations, field.value])].toSorted((a, b) => secondsOf(a) - secondsOf(b));
+/** Offers the usual durations, and lets the user type any other. With `none`, an empty value is allowed under that name. */
+export function DurationChoice({ none, ...field }: FieldProps<string> & { readonly none?: string }): ReactElement {
+  const [isTyping, setTyping] = useState(false);
+  if (isTyping) return <DurationField {...field} none={none} autoFocus />;
+
+  const durations = [...new Set([...(none === undefined ? [] : ['']), ...usualDurations, field.value])].toSorted(
+    (a, b) => secondsOf(a) - secondsOf(b),
+  );
 
   return (
     <SelectField
       {...field}
-      options={[...durations.map((value) => ({ value, name: spaced(value) })), { value: '', name: 'Other…' }]}
-      onChange={(value) => (value === '' ? setTyping(true) : field.onChange(value))}
+      options={[
+        ...durations.map((value) => ({ value, name: spaced(value) || (none ?? '') })),
+        { value: otherDuration, name: 'Other…' },
+      ]}
+      onChange={(value) => (value === otherDuration ? setTyping(true) : field.onChange(value))}
     />
   );
 }
@@ -115,10 +124,13 @@ export function NumberInput({
   step,
   unit,
   glyph,
+  problem = null,
 }: FieldProps<number | null> & {
   readonly step: number;
   readonly unit: string;
   readonly glyph: ReactNode;
+  /** What is wrong with the value, although it is a number. */
+  readonly problem?: string | null;
 }): ReactElement {
   const { text, error, type } = useTyped(
     { label, value, onChange },
@@ -142,7 +154,7 @@ export function NumberInput({
   };
 
   return (
-    <Field label={label} error={error}>
+    <Field label={label} error={error ?? problem}>
       {(field) => (
         <span
           className={classes(

@@ -1,7 +1,8 @@
 /** A task's form or script, with the view of what it sees beside it. */
 import { useDeferredValue, useMemo, type ReactElement } from 'react';
-import type { RuleView, Threshold } from '../../../../member/base/rules/rule-view.ts';
+import type { RuleView } from '../../../../member/base/rules/rule-view.ts';
 import { versionOf } from '../../../shared/rule-view/use-view.ts';
+import type { ChartThreshold } from '../../../shared/chart/threshold-line.tsx';
 import { thresholdWords } from '../../../shared/rule-view/view-words.ts';
 import { scriptOf } from '../../../shared/rules/rule-script.ts';
 import { askFor } from '../../../shared/rules/rule-words.ts';
@@ -123,8 +124,10 @@ function thresholdStep(view: RuleView | undefined): number {
 }
 
 /** Returns what writes a dragged threshold into the draft. Undefined if no field has that threshold. */
-function thresholdEditor(draft: TaskDraft, threshold: Threshold): ((value: number) => void) | undefined {
+function thresholdEditor(draft: TaskDraft, threshold: ChartThreshold): ((value: number) => void) | undefined {
   const { rule, variables, content } = draft;
+
+  if (threshold.level === 'OK') return rule === null ? undefined : (recovery) => draft.setRule({ ...rule, recovery });
 
   if (rule !== null) {
     const level = thresholdWords[threshold.level];
@@ -132,7 +135,7 @@ function thresholdEditor(draft: TaskDraft, threshold: Threshold): ((value: numbe
     return isInForm ? (value) => draft.setRule(withAmount(rule, level, value)) : undefined;
   }
 
-  const row = thresholdVar(variables, content.script, threshold);
+  const row = thresholdVar(variables, content.script, { ...threshold, level: threshold.level });
   return row && ((value) => draft.setVariable(row.name, String(row.type === 'int' ? Math.round(value) : value)));
 }
 

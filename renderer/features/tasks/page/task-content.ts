@@ -6,7 +6,7 @@ import type { ListedTemplate, TaskContent } from '../../../shared/api/tasks.ts';
 import type { NewTask } from '../../../shared/rules/new-task.ts';
 import { ruleOf, scriptOf, textProblem } from '../../../shared/rules/rule-script.ts';
 import { askFor } from '../../../shared/rules/rule-words.ts';
-import { missingIn, type Rule } from '../../../shared/rules/rule.ts';
+import { missingIn, recoveryProblem, type Rule } from '../../../shared/rules/rule.ts';
 import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
 import { followedDbrps } from '../../../shared/tasks/script-sources.ts';
 import { hasOwnDbrps } from '../../../shared/tasks/task-changes.ts';
@@ -139,7 +139,8 @@ export function whyNoForm({ formKind, content }: EnteredTask): string | null {
 /** Why the task can't be saved yet. */
 export function contentProblem({ content, formKind, rule, variables }: EnteredTask): string | null {
   if (content.script.trim() === '') return formKind === 'template' ? 'Choose a template.' : 'Write a script.';
-  if (rule !== null) return textProblem(rule) ?? (missingIn(rule).length > 0 ? askFor(rule) : null);
+  if (rule !== null)
+    return textProblem(rule) ?? recoveryProblem(rule) ?? (missingIn(rule).length > 0 ? askFor(rule) : null);
 
   const wrong = variables.find(({ isMissing, error }) => isMissing || error !== null);
   return wrong === undefined ? null : `Correct the value of ${wrong.name}.`;

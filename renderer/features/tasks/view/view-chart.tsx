@@ -1,7 +1,7 @@
 /** The chart in a rule's view, with its caption. */
 import { ChevronDown } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { RuleView, Threshold } from '../../../../member/base/rules/rule-view.ts';
+import type { RuleView } from '../../../../member/base/rules/rule-view.ts';
 import type { ChartThreshold } from '../../../shared/chart/threshold-line.tsx';
 import { TimeChart } from '../../../shared/chart/time-chart.tsx';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
@@ -13,7 +13,7 @@ import { useOtherGroupsSpells, useRecordedSpells } from './use-recorded-spells.t
 import type { ViewPaneState } from './use-view-pane.ts';
 
 /** Returns what changes a threshold in the script, if anything does. */
-export type ThresholdEditor = (threshold: Threshold) => ((value: number) => void) | undefined;
+export type ThresholdEditor = (threshold: ChartThreshold) => ((value: number) => void) | undefined;
 
 interface ViewChartProps {
   readonly pane: ViewPaneState;
