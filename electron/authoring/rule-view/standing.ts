@@ -27,7 +27,7 @@ export function fixedThresholds({ own, terms }: Charted, groups: readonly GroupR
 /** Reads a hold such as `"crit_for" * 1s >= 5m`. 0 if the term has none. */
 function holdMsOf(term: Term, terms: readonly Term[]): number {
   const hold = terms.find((other) => other.state?.kind === 'state_duration' && isConjunct(term, other));
-  return hold?.threshold?.kind === 'duration' ? Number(hold.threshold.ns / 1_000_000n) : 0;
+  return hold?.threshold?.kind === 'duration' ? Number(hold.threshold.value / 1_000_000n) : 0;
 }
 
 /** The number with which the reset of the lowest level compares the charted value, unless a level has it too. */

@@ -2,6 +2,7 @@
 import { BellOff, Lock, Split } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { handlerIdOf, isSameReceiver } from '../../../../electron/contract/rule-handler.ts';
+import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import type { JsonValue } from '../../../../member/base/cores/store.ts';
 import { listOf } from '../../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../../member/handlers/registry.ts';
@@ -21,6 +22,7 @@ import {
   withCredentialsKept,
   type DestinationField,
 } from './destination.ts';
+import { HeaderFields } from './header-fields.tsx';
 import { RedirectionNote } from './redirection.tsx';
 import { Editable, RuleStep, StepNote } from './rule-step.tsx';
 import { ServiceField, WebhookFields } from './service-fields.tsx';
@@ -81,6 +83,7 @@ export function DestinationFields({ of: destination, task }: DestinationProps): 
       {destinationFields[chosen.kind]?.map((field) => (
         <OptionField key={`${chosen.kind} ${field.key}`} field={field} of={destination} task={task} />
       ))}
+      {chosen.kind === 'post' && !destination.isLocked && <HeaderFields of={destination} />}
       <KeepCredentials of={destination} />
       {isSetUpOnSome && (
         <p className="col-span-full text-xs text-suspect">
@@ -162,7 +165,10 @@ interface DestinationNotesProps extends DestinationProps {
 function DestinationNotes({ of: destination, task, receivers }: DestinationNotesProps): ReactElement {
   const { chosen, handler, saved, topic } = destination;
   const inbox = useHost(({ lab }) => (lab.inbox === null ? null : new URL(lab.inbox).host));
-  const isReplaced = saved !== undefined && !isSameReceiver(handler, saved);
+
+  // With other headers, the same address still gets the alerts.
+  const withoutHeaders = (spec: HandlerSpec | null) => spec && { ...spec, options: { ...spec.options, headers: null } };
+  const isReplaced = saved !== undefined && !isSameReceiver(withoutHeaders(handler), withoutHeaders(saved));
 
   return (
     <>

@@ -4,8 +4,9 @@
  */
 import { handlerIdOf, handlerPrefix, isFormerHandler, matchFor } from '../../../../electron/contract/rule-handler.ts';
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import { maskedText } from '../../../../member/base/secrets/find-secrets.ts';
 import { isSecret } from '../../../../member/base/secrets/secret.ts';
-import { isObject } from '../../../../member/base/values/shape.ts';
+import { asTexts, recordOf } from '../../../../member/handlers/json-parts.ts';
 import { isStorableOption, type Destination } from '../../../shared/rules/new-task.ts';
 
 export interface DestinationField {
@@ -116,16 +117,29 @@ export function withoutReplacedEndpoint(destination: Destination, saved: Handler
   return replacesEndpoint(destination, saved) ? { ...destination, options } : destination;
 }
 
-/** The names of the saved handler's headers that hold credentials, if the user has typed another host. */
-export function foreignCredentials(destination: Destination, saved: HandlerSpec | undefined): readonly string[] {
-  const { headers, url } = destination.options;
-  const isOtherHost = replacesEndpoint(destination, saved) || originOf(url) !== originOf(saved?.options?.['url']);
-  if (!isOtherHost || !isObject(headers)) return [];
+type WithOptions = Pick<HandlerSpec, 'options'> | undefined;
 
-  const secrets = Object.entries(headers).filter(
-    ([name, value]) => typeof value === 'string' && isSecret(name, value, 'request'),
-  );
-  return secrets.map(([name]) => name);
+export function headersOf(handler: WithOptions): Readonly<Record<string, string>> {
+  return asTexts(recordOf(handler?.options?.['headers']));
+}
+
+/** A header with a harmless name may still hold an address with a key. */
+export function isSecretHeader(name: string, value: string): boolean {
+  return isSecret(name, value, 'request') || maskedText(value, '…') !== value;
+}
+
+export function savedHeaderSecrets(saved: WithOptions): readonly string[] {
+  return Object.entries(headersOf(saved)).flatMap(([name, value]) => (isSecretHeader(name, value) ? [value] : []));
+}
+
+/** The names of the headers that hold the saved handler's credentials, if the user has typed another host. */
+export function foreignCredentials(destination: Destination, saved: HandlerSpec | undefined): readonly string[] {
+  const { url } = destination.options;
+  const isOtherHost = replacesEndpoint(destination, saved) || originOf(url) !== originOf(saved?.options?.['url']);
+  if (!isOtherHost) return [];
+
+  const secrets = savedHeaderSecrets(saved);
+  return Object.entries(headersOf(destination)).flatMap(([name, value]) => (secrets.includes(value) ? [name] : []));
 }
 
 /** Credentials stay with their host, unless the user keeps them for this one. */

@@ -499,6 +499,39 @@ test('masks the key in a saved address, and moves the handler with the rule to a
   ]);
 });
 
+test('saves the headers of a webhook, never shows a saved secret, and keeps it through an edit', async () => {
+  const lab = await newTask();
+  const field = (label: string, at = 0) => screen.getAllByLabelText(label)[at];
+  const enter = (label: string, value: string, at = 0) => fireEvent.change(field(label, at), { target: { value } });
+  const save = async () => {
+    await lab.pass(300);
+    click('Save');
+    await lab.pass(900);
+    const sent = lab.host.asked.filter(({ input }) => input?.body?.includes?.('"id":"rule-idle"'));
+    return sent.length === 0 ? null : JSON.parse(sent.at(-1).input.body).options.headers;
+  };
+  enter('Critical at', '10');
+  enter('Task name', 'idle');
+  enter('Send to', 'post');
+  enter('Address', 'http://localhost:9/in');
+  click('Add a header');
+  click('Add a header');
+  enter('Header', 'Authorization');
+  enter('Value', 'Bearer t0p5ecret');
+  enter('Header', 'X-Team: db', 1);
+  expect(field('Value').type).toBe('password');
+  expect(await save()).toBeNull();
+
+  enter('Header', 'X-Team', 1);
+  enter('Value', `"db" {{ .ID }}`, 1);
+  expect(await save()).toEqual({ Authorization: 'Bearer t0p5ecret', 'X-Team': `"db" {{ .ID }}` });
+  expect([field('Value').value, field('Value').placeholder]).toEqual(['', 'saved; type to replace it']);
+
+  enter('Value', 'night', 1);
+  expect(screen.queryByText(/will stop getting/)).toBeNull();
+  expect(await save()).toEqual({ Authorization: 'Bearer t0p5ecret', 'X-Team': 'night' });
+});
+
 test('says that the topic has no handlers only if Save would leave it without one', async () => {
   const lab = await newTask();
   type('spinbutton', 'Critical at', '99');

@@ -1,16 +1,15 @@
 /** The fields of a destination that belong to the members' configuration, such as a webhook's address or an API key. */
-import { Eye, EyeOff } from 'lucide-react';
-import { useEffect, useRef, useState, type ReactElement } from 'react';
+import { useEffect, useRef, type ReactElement } from 'react';
 import { freeName } from '../../../../electron/contract/rule-handler.ts';
 import type { Destination } from '../../../shared/rules/new-task.ts';
 import { fieldsOf, isInUse, masked, textOf } from '../../../shared/services/entries.ts';
 import type { ServiceInput } from '../../../shared/services/use-service-input.tsx';
-import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
-import { SelectField, TextField } from '../../../ui/fields.tsx';
+import { SelectField } from '../../../ui/fields.tsx';
 import { useRefusal } from '../../../ui/refusals.ts';
 import { serviceFieldProblem } from './destination-problems.ts';
 import type { DestinationField } from './destination.ts';
+import { SecretField } from './secret-field.tsx';
 import type { RuleDestination } from './use-destination.ts';
 
 /** The values of the address menu beside the workspaces' names. No workspace has a line break in its name. */
@@ -136,7 +135,6 @@ export function ServiceField({
     if (refusedText !== null) input.current?.focus();
   }, [refusedText]);
 
-  const [isShown, setShown] = useState(false);
   const whyForbidden = useRefusal('configure');
 
   // `usedEntry` is the service's entry in the members' configuration. It is undefined until that has been read.
@@ -158,31 +156,16 @@ export function ServiceField({
   };
 
   return (
-    <div
+    <SecretField
+      {...{ label, placeholder, isSecret }}
       title={whyForbidden}
-      className={classes('relative', isWide === true && 'col-span-2', isSecret && '[&_input]:pr-8')}
-    >
-      <TextField
-        label={label}
-        isMono={isSecret}
-        type={isSecret && !isShown ? 'password' : 'text'}
-        value={draft ?? saved}
-        placeholder={hasSavedSecret ? 'saved; type to replace it' : placeholder}
-        ref={input}
-        error={serviceFieldProblem(service, field) ?? refusedText}
-        disabled={whyForbidden !== undefined}
-        onChange={change}
-      />
-      {isSecret && typeof draft === 'string' && (
-        <Button
-          look="ghost"
-          bare
-          icon={isShown ? EyeOff : Eye}
-          aria-label={`${isShown ? 'Hide' : 'Show'} what you typed`}
-          className="absolute top-5 right-0.5"
-          onClick={() => setShown(!isShown)}
-        />
-      )}
-    </div>
+      className={classes(isWide === true && 'col-span-2')}
+      isSaved={hasSavedSecret}
+      value={draft ?? saved}
+      ref={input}
+      error={serviceFieldProblem(service, field) ?? refusedText}
+      disabled={whyForbidden !== undefined}
+      onChange={change}
+    />
   );
 }
