@@ -2,10 +2,12 @@
 import { spawnSync } from 'node:child_process';
 import { build } from 'esbuild';
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { tsImport } from 'tsx/esm/api';
-import { makeBytecode, workAsCommand, workAsMember } from './bytecode.mjs';
+import { makeBytecode, workAsClient, workAsCommand, workAsMember } from './bytecode.mjs';
+import { onFirstUse } from './on-first-use.mjs';
 
 const { collectInputs, writeNotices } = await tsImport('./package/notices.ts', import.meta.url);
 const { bytecodePath } = await tsImport('../member/cli/run-program.ts', import.meta.url);
@@ -18,7 +20,7 @@ const commit =
  * Packages that are not bundled. gRPC needs `@grpc/proto-loader` only for its own diagnostics, which members don't
  * expose.
  */
-const external = ['electron', 'lmdb', '@lydell/node-pty', 'bufferutil', 'utf-8-validate', '@grpc/proto-loader'];
+const external = ['electron', '@lydell/node-pty', 'bufferutil', 'utf-8-validate', '@grpc/proto-loader'];
 
 /**
  * Protocol libraries for rarely used alert handlers. Each is built as a separate file and loaded when its first message
@@ -48,6 +50,23 @@ const withoutTranslations = {
     onLoad({ filter: /zod[\\/]v4[\\/]locales[\\/]index\.js$/ }, () => ({ contents: 'export {};' })),
 };
 
+/**
+ * Bundles lmdb's JavaScript, which would take a seventh of a member's start to find and compile. It still loads its
+ * native code from the installed package, which it finds from `__filename`. The store has JSON, so it doesn't need the
+ * native helper for MessagePack.
+ */
+const bundledLmdb = {
+  name: 'bundled-lmdb',
+  setup({ onResolve, onLoad }) {
+    const installed = "require('node:module').createRequire(__entryUrl).resolve('lmdb')";
+    onResolve({ filter: /^lmdb$/ }, () => ({ path: createRequire(import.meta.url).resolve('lmdb') }));
+    onLoad({ filter: /lmdb[\\/]dist[\\/]index\.cjs$/ }, ({ path }) => ({
+      contents: `'use strict'; const __filename = ${installed};${readFileSync(path, 'utf8')}`,
+    }));
+    onLoad({ filter: /msgpackr-extract[\\/]index\.js$/ }, () => ({ contents: 'module.exports = null;' }));
+  },
+};
+
 export const builders = { member: buildMember, lab: buildLab, renderer: buildRenderer };
 
 async function buildMember() {
@@ -55,7 +74,8 @@ async function buildMember() {
   const programs = await bundle({
     'member/kapacitord': 'member/cli/launcher.ts',
     'member/kapacitord-main': 'member/cli/kapacitord-main.ts',
-    'member/kapacitor': 'member/cli/kapacitor.ts',
+    'member/kapacitor': 'member/cli/launcher.ts',
+    'member/kapacitor-main': 'member/cli/kapacitor.ts',
     'member/kapacitorctl': 'member/cli/kapacitorctl.ts',
     'member/gossip-peer': 'e2e/gossip-peer/gossip-peer.ts',
     'member/script-tests': 'electron/authoring/programs/script-tests.ts',
@@ -67,6 +87,7 @@ async function buildMember() {
   });
   requireNoZod(join(root, 'dist/member/kapacitord-main.js'));
   writeNotices(join(root, 'dist/member'), [...programs, ...(await bundleProtocols())]);
+  await addBytecode('member/kapacitor', workAsClient);
   await addBytecode('member/kapacitord', workAsMember);
 }
 
@@ -152,7 +173,7 @@ async function bundle(entries, { extension = '.js', locatesFiles = true, define 
     supported: { 'dynamic-import': false },
     // The package ships `ws` as a dependency; .tools/package/prepare.mjs says why.
     external: [...external, 'ws'],
-    plugins: [besideTheProgram, withoutTranslations],
+    plugins: [besideTheProgram, withoutTranslations, bundledLmdb, onFirstUse],
     sourcemap: 'linked',
     // Makes the program a third smaller, so that it is read and compiled faster at each start. Names are kept for stack
     // traces and profiles.

@@ -20,6 +20,8 @@ vm.Script = class extends vm.Script {
 // On Windows, sending SIGTERM kills a process without running its exit handlers. So the build closes standard input
 // instead, and the member is told to stop from the inside.
 process.stdin.once('end', () => process.emit('SIGTERM')).resume();
+// A command ends by itself. Only a pipe or a terminal could keep it alive.
+process.stdin.unref?.();
 
 process.once('exit', () => {
   if (program?.cachedDataRejected === true) process.exitCode = 3;

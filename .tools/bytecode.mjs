@@ -1,12 +1,14 @@
-// Creates the V8 bytecode caches that kapacitord and kapacitor-lab load at startup. This script runs a program with
+// Creates the V8 bytecode caches that kapacitord, kapacitor and kapacitor-lab load at startup. This script runs a program with
 // bytecode-recorder.mjs, and gives it typical work. The cache contains everything that V8 has compiled by then.
 // Functions that were never called are still compiled from source.
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
 import { tsImport } from 'tsx/esm/api';
 import { startMember } from './member.mjs';
 
@@ -65,6 +67,21 @@ const runNode = (args, environment) =>
 export function workAsCommand(_folder, recorder, environment) {
   const { status, stderr } = runNode([...recorder, 'up', '--help'], environment);
   if (status !== 0) throw new Error(`the command ended with ${status}: ${stderr}`);
+}
+
+/** Lists the tasks of a server in this process. */
+export async function workAsClient(_folder, recorder, environment) {
+  const tasks = [{ id: 'cpu', type: 'stream', status: 'enabled', dbrps: [{ db: 'telegraf', rp: 'autogen' }] }];
+  const server = createServer((_request, response) => response.end(JSON.stringify({ tasks })));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+
+  try {
+    const words = [...recorder, '-url', `http://127.0.0.1:${server.address().port}`, 'list', 'tasks'];
+    const env = { ...process.env, KAPACITOR_URL: undefined, ...environment };
+    await promisify(execFile)(process.execPath, words, { env, timeout: limitMs });
+  } finally {
+    server.close();
+  }
 }
 
 export async function workAsMember(folder, recorder, environment) {

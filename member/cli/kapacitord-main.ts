@@ -48,10 +48,10 @@ async function main(args: readonly string[]): Promise<void> {
       followSystemZone();
       await loadStoreModule();
       const { runDaemon } = await import('../daemon/main.ts');
-      // Set the V8 flags after the import. Once a flag has changed, V8 rejects all cached bytecode, even Node's own.
+      await runDaemon({ flags: flags.text, environment: process.env });
+      // Set the V8 flags after the start. Once a flag has changed, V8 rejects all cached bytecode, even Node's own.
       if (typeof saveBytecode === 'function') saveBytecodeAndTune(saveBytecode);
       else tuneRuntime();
-      await runDaemon({ flags: flags.text, environment: process.env });
       return;
     }
     case 'config': {

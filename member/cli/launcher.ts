@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** Is built as `kapacitord.js` and `kapacitor-lab.js`. Runs `NAME-main.js` from the same folder, with its bytecode. */
+/** Is built as `kapacitord.js`, `kapacitor.js` and `kapacitor-lab.js`. Runs `NAME-main.js` with its bytecode. */
 import { fileURLToPath } from 'node:url';
 import { bytecodeVariable } from '../api/private-channel.ts';
 import { runProgram } from './run-program.ts';

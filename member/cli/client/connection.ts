@@ -21,7 +21,7 @@ export interface ConnectionOptions {
   readonly skipVerify: boolean;
   readonly userAgent: string;
   /** This run's ID and its command line. Only the app's relay gets them, to show them to the user. */
-  readonly command?: readonly [id: string, line: string];
+  readonly command?: () => readonly [id: string, line: string];
 }
 
 /** Parameters that are undefined are not sent. */
@@ -127,7 +127,7 @@ export class Connection {
     const body = call.json === undefined ? null : Buffer.from(JSON.stringify(call.json));
     const headers: Record<string, string> = { 'user-agent': this.#options.userAgent };
     const { command } = this.#options;
-    if (command && isRelay(this.#url)) headers[commandHeader] = encodeURIComponent(JSON.stringify(command));
+    if (command && isRelay(this.#url)) headers[commandHeader] = encodeURIComponent(JSON.stringify(command()));
     if (body !== null)
       Object.assign(headers, { 'content-type': 'application/json', 'content-length': String(body.length) });
     const { username, password } = this.#url;

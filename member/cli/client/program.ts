@@ -97,11 +97,12 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
   if (name === undefined) throw new Failure(exit.noCommand, usage(program));
   if (name === 'help') return help(program, rest);
   const command = commandNamed(program, program.commands, name);
+  let runId: string | undefined;
   const connection = new Connection({
     url: memberUrl(flags.text.get('url'), process.env),
     skipVerify,
     userAgent: program.userAgent,
-    command: [randomUUID(), shownCommand([program.name, ...args])],
+    command: () => [(runId ??= randomUUID()), shownCommand([program.name, ...args])],
   });
   const interrupt = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => interrupt.abort());

@@ -69,7 +69,7 @@ export function callerAddress(headers: Metadata): string {
 export function refusedStatus(refusal: Refusal): StatusObject {
   const metadata = new Metadata();
   metadata.set(refusalHeader, encodeMessage(refusalMessage, refusal));
-  return { code: statuses[refusal.kind], details: refusal.kind, metadata };
+  return { code: status[statusNames[refusal.kind]], details: refusal.kind, metadata };
 }
 
 export function refusalOf(metadata: Metadata | undefined): Refusal | undefined {
@@ -92,12 +92,13 @@ export const earlierVersion: Refusal = {
   theirs: { min: 1, max: 1 },
 };
 
-const statuses: Readonly<Record<Refusal['kind'], status>> = {
-  unauthenticated: status.UNAUTHENTICATED,
-  removed: status.PERMISSION_DENIED,
-  departed: status.PERMISSION_DENIED,
-  versions: status.FAILED_PRECONDITION,
-  failed: status.ABORTED,
+/** With the codes themselves, this table would load gRPC at every start. */
+const statusNames: Readonly<Record<Refusal['kind'], keyof typeof status>> = {
+  unauthenticated: 'UNAUTHENTICATED',
+  removed: 'PERMISSION_DENIED',
+  departed: 'PERMISSION_DENIED',
+  versions: 'FAILED_PRECONDITION',
+  failed: 'ABORTED',
 };
 
 function text(headers: Metadata, name: string): string {

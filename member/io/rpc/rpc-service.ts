@@ -9,6 +9,7 @@ import {
   ServerCredentials,
   setLogVerbosity,
   status,
+  type ConnectionInjector,
   type sendUnaryData,
   type ServerUnaryCall,
 } from '@grpc/grpc-js';
@@ -56,7 +57,6 @@ export async function openRpc(
   bind: { readonly host: string; readonly port: number },
   options: RpcServiceOptions,
 ): Promise<Result<RpcService, string>> {
-  setLogVerbosity(options.isLogging === true ? logVerbosity.INFO : logVerbosity.NONE);
   const service = new GrpcService(options);
   try {
     await service.listen(bind);
@@ -66,9 +66,15 @@ export async function openRpc(
   }
 }
 
+interface Grpc {
+  readonly server: Server;
+  readonly injector: ConnectionInjector;
+}
+
 class GrpcService implements RpcService {
   readonly calls: MemberCalls;
-  readonly #server = new Server(serverOptions);
+  readonly #isLogging: boolean;
+  #grpc: Grpc | undefined;
   readonly #listener: SecureListener;
   readonly #callers: CallerProofs;
   readonly #gate: LinkGate;
@@ -79,23 +85,25 @@ class GrpcService implements RpcService {
   #address = '';
   #closing: Promise<void> | undefined;
 
-  constructor({ random, onError, certificates }: RpcServiceOptions) {
+  constructor({ random, onError, isLogging = false, certificates }: RpcServiceOptions) {
+    this.#isLogging = isLogging;
     const identities = new TlsIdentities(certificates);
     this.#callers = new CallerProofs(identities);
     this.#onError = onError ?? ((): void => {});
     this.#gate = new LinkGate(random);
     this.#client = new RpcClient(this.#gate, identities, () => this.#address);
-    const injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
-    widenWindows(this.#server);
     this.#listener = new SecureListener({
       identityOf: (serverName) => this.#callers.identityOf(serverName),
       onConnection: (socket, serverName) => {
         this.#callers.connected(socket, serverName);
-        injector.injectConnection(socket);
+        this.#startGrpc().injector.injectConnection(socket);
       },
     });
     this.calls = {
-      call: (call, done) => this.#client.call(call, done),
+      call: (call, done) => {
+        this.#startGrpc();
+        this.#client.call(call, done);
+      },
       serve: (handler, known) => {
         this.#serve = handler;
         this.#callers.known = known;
@@ -105,13 +113,6 @@ class GrpcService implements RpcService {
         void this.#closing.then(done);
       },
     };
-    for (const method of allMethods) {
-      const definition = definitionOf(method);
-      this.#server.addService(
-        { [method.path]: definition },
-        { [method.path]: (call: Unary, answer: sendUnaryData<Buffer>) => this.#arrived(method, call, answer) },
-      );
-    }
   }
 
   get ip(): string {
@@ -129,6 +130,26 @@ class GrpcService implements RpcService {
 
   setLinkFaults(outgoing: readonly LinkFault[], incoming: readonly LinkFault[] = []): void {
     this.#gate.replace(outgoing, incoming);
+  }
+
+  /** A member that stays alone never needs gRPC, so the first call or connection loads it. */
+  #startGrpc(): Grpc {
+    if (this.#grpc !== undefined) return this.#grpc;
+
+    setLogVerbosity(this.#isLogging ? logVerbosity.INFO : logVerbosity.NONE);
+    const server = new Server(serverOptions);
+    const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
+    widenWindows(server);
+    for (const method of allMethods) {
+      const definition = definitionOf(method);
+      server.addService(
+        { [method.path]: definition },
+        { [method.path]: (call: Unary, answer: sendUnaryData<Buffer>) => this.#arrived(method, call, answer) },
+      );
+    }
+
+    this.#grpc = { server, injector };
+    return this.#grpc;
   }
 
   /** A caller that has just been thawed may not know yet that its link is cut, so requests are held on this side too. */
@@ -177,18 +198,22 @@ class GrpcService implements RpcService {
     this.#client.close();
     this.#gate.close();
     this.#listener.stopListening();
-    await new Promise<void>((resolve) => {
-      const timer = setTimeout(() => {
-        this.#server.forceShutdown();
-        resolve();
-      }, shutdownMs);
-      this.#server.tryShutdown(() => {
-        clearTimeout(timer);
-        resolve();
-      });
-    });
+    if (this.#grpc !== undefined) await shutDown(this.#grpc.server);
     this.#listener.destroyConnections();
   }
+}
+
+function shutDown(server: Server): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(() => {
+      server.forceShutdown();
+      resolve();
+    }, shutdownMs);
+    server.tryShutdown(() => {
+      clearTimeout(timer);
+      resolve();
+    });
+  });
 }
 
 type Unary = ServerUnaryCall<Buffer, Buffer>;

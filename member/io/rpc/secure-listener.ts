@@ -5,7 +5,7 @@
  */
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
+import { createServer as createTlsServer, type Server as TlsServer, type TLSSocket } from 'node:tls';
 import { strangerIdentity, type TlsIdentity } from './tls-identity.ts';
 
 export interface SecureListenerOptions {
@@ -29,22 +29,12 @@ export class SecureListener {
   readonly #options: SecureListenerOptions;
   readonly #sockets = new Set<Socket>();
   readonly #server: Server;
+  /** It is made for the first caller, so that a member that stays alone never sets up TLS. */
+  #tls: TlsServer | undefined;
 
   constructor(options: SecureListenerOptions) {
     this.#options = options;
-    let stranger: TlsIdentity | undefined;
-    const tls = createTlsServer({
-      requestCert: true,
-      rejectUnauthorized: true,
-      ALPNProtocols: ['h2'],
-      minVersion: 'TLSv1.3',
-      handshakeTimeout: handshakeMs,
-      // If the caller's server name (SNI) refers to a secret that this member doesn't have, present a fallback
-      // certificate. The caller can then tell that it has reached a member of a different cluster.
-      SNICallback: (name, done) => done(null, (options.identityOf(name) ?? (stranger ??= strangerIdentity())).context),
-    });
-    tls.on('secureConnection', (socket) => this.#secured(socket));
-    this.#server = createServer((socket) => this.#connected(socket, tls));
+    this.#server = createServer((socket) => this.#connected(socket));
   }
 
   /** Resolves with the bound address. Rejects with the system's error. */
@@ -62,7 +52,26 @@ export class SecureListener {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  #connected(socket: Socket, tls: ReturnType<typeof createTlsServer>): void {
+  #createTls(): TlsServer {
+    const { identityOf } = this.#options;
+    let stranger: TlsIdentity | undefined;
+    const tls = createTlsServer({
+      // Each identity brings its own authority. Without a list, Node would parse its 140 public ones at each start.
+      ca: [],
+      requestCert: true,
+      rejectUnauthorized: true,
+      ALPNProtocols: ['h2'],
+      minVersion: 'TLSv1.3',
+      handshakeTimeout: handshakeMs,
+      // If the caller's server name (SNI) refers to a secret that this member doesn't have, present a fallback
+      // certificate. The caller can then tell that it has reached a member of a different cluster.
+      SNICallback: (name, done) => done(null, (identityOf(name) ?? (stranger ??= strangerIdentity())).context),
+    });
+    tls.on('secureConnection', (socket) => this.#secured(socket));
+    return tls;
+  }
+
+  #connected(socket: Socket): void {
     this.#sockets.add(socket);
     socket.once('close', () => this.#sockets.delete(socket));
     // Handle socket errors, so that one caller disconnecting does not affect the others.
@@ -77,7 +86,7 @@ export class SecureListener {
       }
       socket.setTimeout(0);
       socket.unshift(first);
-      if (first[0] === tlsHandshakeByte) tls.emit('connection', socket);
+      if (first[0] === tlsHandshakeByte) (this.#tls ??= this.#createTls()).emit('connection', socket);
       else this.#options.onConnection(socket, null);
     });
   }
