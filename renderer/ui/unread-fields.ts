@@ -17,13 +17,18 @@ export interface UnreadFields {
 }
 
 export function useUnreadFields(): UnreadFields {
-  const [labels, setLabels] = useState<Readonly<Record<string, string>>>({});
+  const [labels, setLabels] = useState<ReadonlyMap<string, string>>(new Map());
 
   const report = useCallback<Report>((id, label) => {
-    setLabels(({ [id]: _, ...others }) => (label === null ? others : { ...others, [id]: label }));
+    setLabels((known) => {
+      const next = new Map(known);
+      if (label === null) next.delete(id);
+      else next.set(id, label);
+      return next;
+    });
   }, []);
 
-  const [first] = Object.values(labels);
+  const [first] = labels.values();
   return { problem: first === undefined ? null : `Correct “${first}”.`, report };
 }
 

@@ -23,16 +23,12 @@ const shownIds = 6;
 const shownGaps = 3;
 
 /** What was compared, who is noisiest, and what the figures rest on. */
-export function BacktestFacts({ run: { job, report, file }, ids, chosen, onChoose }: BacktestFactsProps): ReactElement {
+export function BacktestFacts({ run, ids, chosen, onChoose }: BacktestFactsProps): ReactElement {
   const { isNarrow } = useFrame();
-  const { draft, deployed } = job;
+  const { draft, deployed } = run.job;
   const { added, removed } = textDiff(deployed?.script ?? '', draft.script);
   const versions = deployed === null ? (['draft'] as const) : (['deployed', 'draft'] as const);
   const most = Math.max(1, ...ids.slice(0, shownIds).flatMap(({ pages }) => [pages.draft, pages.deployed]));
-  const gaps = report.gaps
-    .slice(0, shownGaps)
-    .map(({ fromMs, toMs }) => `${momentText(fromMs)} to ${momentText(toMs)}`);
-  const range = `${momentText(job.fromMs)} to ${momentText(report.reachedMs)}, ${zone(report.reachedMs)}`;
   return (
     <aside
       aria-label="About this backtest"
@@ -107,32 +103,7 @@ export function BacktestFacts({ run: { job, report, file }, ids, chosen, onChoos
           ))}
         </section>
       )}
-      <Facts
-        title="What was read"
-        rows={[
-          ...(file === null ? [] : [['File', file.name] as const]),
-          ['Range', job.toMs === 0 ? 'unknown' : range],
-          ['Points', `${figure(report.points)}, from ${figure(report.series)} series`],
-          ...(gaps.length === 0
-            ? []
-            : [
-                [
-                  'No data',
-                  `${gaps.join('; ')}${report.gaps.length > shownGaps ? `; and ${report.gaps.length - shownGaps} more` : ''}`,
-                ] as const,
-              ]),
-          ...(report.queries.length === 0
-            ? []
-            : [
-                [
-                  'Query',
-                  <code key="query" className="mono text-2xs">
-                    {report.queries.join('; ')}
-                  </code>,
-                ] as const,
-              ]),
-        ]}
-      />
+      <WhatWasRead run={run} />
       <Facts
         title="How it counts"
         rows={[
@@ -142,6 +113,42 @@ export function BacktestFacts({ run: { job, report, file }, ids, chosen, onChoos
         ]}
       />
     </aside>
+  );
+}
+
+function WhatWasRead({ run: { job, report, file } }: Pick<BacktestFactsProps, 'run'>): ReactElement {
+  const gaps = report.gaps
+    .slice(0, shownGaps)
+    .map(({ fromMs, toMs }) => `${momentText(fromMs)} to ${momentText(toMs)}`);
+  const range = `${momentText(job.fromMs)} to ${momentText(report.reachedMs)}, ${zone(report.reachedMs)}`;
+
+  return (
+    <Facts
+      title="What was read"
+      rows={[
+        ...(file === null ? [] : [['File', file.name] as const]),
+        ['Range', job.toMs === 0 ? 'unknown' : range],
+        ['Points', `${figure(report.points)}, from ${figure(report.series)} series`],
+        ...(gaps.length === 0
+          ? []
+          : [
+              [
+                'No data',
+                `${gaps.join('; ')}${report.gaps.length > shownGaps ? `; and ${report.gaps.length - shownGaps} more` : ''}`,
+              ] as const,
+            ]),
+        ...(report.queries.length === 0
+          ? []
+          : [
+              [
+                'Query',
+                <code key="query" className="mono text-2xs">
+                  {report.queries.join('; ')}
+                </code>,
+              ] as const,
+            ]),
+      ]}
+    />
   );
 }
 

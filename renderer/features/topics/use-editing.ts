@@ -93,9 +93,7 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
   const savedText = live === null ? '' : handlerText(live);
   const { text, edit } = useDraft(key, savedText);
   const begun = useDraft(draftName(topic ?? '', null), '');
-  const read = readHandler(text, live);
-  const valid = useValid(key, read);
-  const service = useServiceSetup(read.ok ? read.value : valid, key);
+  const { read, valid, service } = useReading(key, text, live);
   const { refusal, refuse, clearRefusal } = useLastRefusal(key, text, live === null);
   const unread = useUnreadFields();
   // The error at the service's field replaces the one above the form.
@@ -157,6 +155,13 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
       else showNote({ title: `Could not delete ${handler.id}.`, original: problem, tone: 'bad' });
     },
   };
+}
+
+/** The handler that the text describes, the last one that it described without a mistake, and their service. */
+function useReading(key: string, text: string, saved: HandlerSpec | null) {
+  const read = readHandler(text, saved);
+  const valid = useValid(key, read);
+  return { read, valid, service: useServiceSetup(read.ok ? read.value : valid, key) };
 }
 
 /** Why the last change to the handler with this key was rejected. An error at a field ends with the next edit. */
