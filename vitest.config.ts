@@ -19,8 +19,6 @@ const slowShell = slow.filter(
 );
 const setupFiles = process.env['CI'] === undefined ? [] : ['.tools/property-seed.mjs'];
 const exclude = [...defaultExclude, ...system, ...pure, ...slow];
-/** A newer Node has a `localStorage` of its own, which would hide jsdom's. Node 20 refuses the flag. */
-const storageFlags = 'localStorage' in globalThis ? ['--no-experimental-webstorage'] : [];
 /** Starting jsdom and React takes seconds, so the files that render share them. Our own modules are loaded anew. */
 const rendering = {
   environment: 'jsdom',
@@ -35,7 +33,8 @@ const shared = {
   hookTimeout: 120_000,
   expect: { poll: { timeout: 20_000 } },
   setupFiles,
-  execArgv: [...runnerFlags, ...storageFlags],
+  // Node has a `localStorage` of its own, which would hide jsdom's.
+  execArgv: [...runnerFlags, '--no-experimental-webstorage'],
 };
 
 /** With the same plugins, the projects share the cache. */
@@ -65,7 +64,7 @@ export default defineConfig({
     ],
     // Keeps compiled modules in `node_modules` for the next run. Two projects may save the same one, and Windows
     // refuses to replace a file that is being read.
-    experimental: { fsModuleCache: process.platform !== 'win32' },
+    fsModuleCache: process.platform !== 'win32',
     maxWorkers: backgroundWorkers,
     sequence: { sequencer: LongestFirst },
     reporters: ['default'],

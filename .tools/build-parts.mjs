@@ -167,7 +167,7 @@ async function bundle(entries, { extension = '.js', locatesFiles = true, define 
     bundle: true,
     platform: 'node',
     format: 'cjs',
-    target: 'node18',
+    target: 'node26',
     // Turn every import() into require(), even for built-in modules. A program that runs from bytecode can't use
     // import().
     supported: { 'dynamic-import': false },
@@ -211,7 +211,7 @@ async function bundleProtocols() {
     bundle: true,
     platform: 'node',
     format: 'cjs',
-    target: 'node18',
+    target: 'node26',
     external,
     minify: true,
     keepNames: true,

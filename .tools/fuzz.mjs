@@ -43,7 +43,7 @@ await build({
   outfile,
   bundle: true,
   platform: 'node',
-  target: 'node18',
+  target: 'node26',
   sourcemap: true,
   logLevel: 'error',
 });

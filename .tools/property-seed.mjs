@@ -1,5 +1,5 @@
 // In CI, property tests use a fixed seed, so that the same commit always gives the same result. Local runs use a new
 // seed each time, and print it if a test fails.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 fc.configureGlobal({ seed: 1 });

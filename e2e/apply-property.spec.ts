@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { call, test, type Deployment } from './fixtures/deployment.ts';
 import { originalKapacitord, withoutOriginal } from './fixtures/secured-member.ts';
 
@@ -216,7 +216,7 @@ for (const isOriginal of [false, true]) {
 
     test('after apply, every member equals the files, and the next plan is empty', async ({ deployment }) => {
       const apis = (await deployment.members(2, !isOriginal, options)).map(({ api }) => api);
-      const property = fc.asyncProperty(aProject, fc.tuple(aMember, aMember), async (project, members) => {
+      const property = fc.property(aProject, fc.tuple(aMember, aMember), async (project, members) => {
         const { before, words } = await prepare(deployment, apis, !isOriginal, project, members);
         const to = ['--to', apis.join(',')];
         const applied = await deployment.run(['apply', ...words, ...to, '--yes', '--pause', '0s'], variables);
@@ -235,7 +235,7 @@ for (const isOriginal of [false, true]) {
     test('an interrupted apply leaves what was there before, or names what it has left', async ({ deployment }) => {
       const apis = (await deployment.members(2, false, options)).map(({ api }) => api);
       const faults = fc.constantFrom<Fault>('cancel', 'refusal', 'silence');
-      const property = fc.asyncProperty(
+      const property = fc.property(
         aProject,
         fc.tuple(aMember, aMember),
         faults,

@@ -24,12 +24,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: [24]
-        include:
-          - os: ubuntu-latest
-            node: 20
-          - os: ubuntu-latest
-            node: 26
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -38,7 +32,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm test
@@ -53,7 +47,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run audit
@@ -74,7 +68,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run build
@@ -105,7 +99,7 @@ jobs:
     timeout-minutes: 45
     # The system tests use Debian's packages, and create network namespaces.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Chromium needs more than the default 64 MB of shared memory.
       options: --init --privileged --shm-size=2g
     steps:
@@ -137,7 +131,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - name: Install, run, upgrade and remove both Debian packages in a container
@@ -164,7 +158,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - name: Check that the tag names this version
         if: github.ref_type == 'tag'
         run: test "$GITHUB_REF_NAME" = "v$(node -p "require('./package.json').version")"

@@ -26,7 +26,8 @@ const { metafile } = await build({
   minify: true,
   metafile: true,
   platform: 'node',
-  target: 'node18',
+  // The extension runs on the Node inside the oldest VS Code that its manifest allows.
+  target: 'node20',
   external: ['vscode'],
   logLevel: 'warning',
 });

@@ -3,7 +3,6 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { shortRunFlags } from '../../electron/authoring/programs/short-run.ts';
 import { root } from './test-files.ts';
 
 export type Command = readonly [program: string, ...args: string[]];
@@ -15,8 +14,8 @@ export interface Ended {
   readonly cpuSeconds: number;
 }
 
-/** Tests make much short-lived garbage. On Node 20, a larger young generation saves them 2 to 9% of their CPU time. */
-export const runnerFlags = [...shortRunFlags, '--min-semi-space-size=64', '--max-semi-space-size=64'];
+/** Tests make much short-lived garbage. A large young generation collects it less often. */
+export const runnerFlags = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 
 /** Runs a package's script with Node itself. On Windows, the shims in `node_modules/.bin` start only in a shell. */
 export function tool(packageName: string, name: string, ...args: string[]): Command {

@@ -25,7 +25,7 @@ export const plainExports: Plugin = {
 /** A cached glob would miss new files. Vitest knows that, but overlooks a call that has a type argument. */
 export const uncachedGlobs: Plugin = {
   name: 'uncached-globs',
-  configureVitest({ experimental_defineCacheKeyGenerator: defineKey }) {
+  configureVitest({ defineCacheKeyGenerator: defineKey }) {
     defineKey(({ sourceCode }) => (sourceCode.includes('import.meta.glob') ? false : undefined));
   },
 };

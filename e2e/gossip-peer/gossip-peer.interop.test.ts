@@ -183,7 +183,7 @@ describe.skipIf(memberlistPeer === '' && !hasLibrary)(
         bundle: true,
         platform: 'node',
         format: 'cjs',
-        target: 'node18',
+        target: 'node26',
         outfile: ourPeer,
         logLevel: 'error',
       });

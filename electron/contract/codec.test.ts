@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CodecError, decode, encode } from './codec.ts';
 
@@ -9,8 +9,7 @@ const leaf = fc.oneof(
   fc.double(),
   fc.bigInt(),
   fc.constantFrom(null, undefined, -0, Number.NaN),
-  // Node 20 never treats two invalid dates as equal, so they have their own test.
-  fc.date({ noInvalidDate: true }),
+  fc.date(),
   fc.uint8Array(),
 );
 const anything = fc.letrec((tie) => ({
@@ -27,8 +26,8 @@ const anything = fc.letrec((tie) => ({
 })).value;
 
 describe('codec', () => {
-  test('decodes what it encoded, like structured clone', () => {
-    fc.assert(
+  test('decodes what it encoded, like structured clone', async () => {
+    await fc.assert(
       fc.property(anything, (value) => {
         // Vitest's own equality check does not compare sets inside sets.
         expect(isDeepStrictEqual(decode(encode(value)), structuredClone(value))).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { configCommand, readSetting, settingWord } from './config-command.ts';
 
@@ -17,13 +17,13 @@ test('formats a setting the way a person would type it', () => {
   );
 });
 
-test('every formatted setting can be parsed back', () => {
+test('every formatted setting can be parsed back', async () => {
   const values = fc.oneof(
     fc.string().map((text) => JSON.stringify(text)),
     fc.integer().map(String),
     fc.constantFrom('true', '["x", "y"]', "'raw'", '{ a = 1 }', null),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => {
       expect(readSetting(settingWord({ path: 'a.b-c', value }))).toEqual({ ok: true, value: { path: 'a.b-c', value } });
     }),

@@ -2,13 +2,10 @@
 
 export type Shell = 'posix' | 'windows';
 
-/** The host and the page run on the same computer. Node 20 has no `navigator`, and the page has no `process`. */
-function ownShell(): Shell {
-  const system: unknown = Reflect.get(globalThis, 'navigator') ?? Reflect.get(globalThis, 'process');
-  return /^win/i.test(String(Reflect.get(Object(system), 'platform'))) ? 'windows' : 'posix';
-}
+/** The host and the page run on the same computer. Both have a `navigator`. */
+declare const navigator: { readonly platform: string };
 
-export const userShell = ownShell();
+export const userShell: Shell = /^win/i.test(navigator.platform) ? 'windows' : 'posix';
 
 /** In Windows PowerShell, `curl` is an alias for an unrelated command. */
 export const curl = userShell === 'windows' ? 'curl.exe' : 'curl';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { applyChange, applyChanges } from '../contract/apply-change.ts';
 import type { Change, StateNotice } from '../contract/notices.ts';
@@ -42,9 +42,9 @@ describe('state store', () => {
     expect(moved.reduce(applyChange, hostState()).alerts.map(({ key }) => key)).toEqual(['a', 'b']);
   });
 
-  test('merged notices produce the same state as individual changes, with no gaps in their sequence numbers', () => {
+  test('merged notices produce the same state as individual changes, with no gaps in their sequence numbers', async () => {
     vi.useFakeTimers();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 20 }), (changes) => {
         const store = new StateStore(hostState());
         const notices: StateNotice[] = [];
@@ -59,8 +59,8 @@ describe('state store', () => {
     );
   });
 
-  test('applying changes as a batch gives the same state as applying them one by one', () => {
-    fc.assert(
+  test('applying changes as a batch gives the same state as applying them one by one', async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 20 }), (changes) => {
         expect(applyChanges(hostState(), changes)).toEqual(changes.reduce(applyChange, hostState()));
       }),

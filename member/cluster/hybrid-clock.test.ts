@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { memberId } from '../base/cluster/ids.ts';
 import { compareStamps, createHybridClock, type Stamp } from './hybrid-clock.ts';
@@ -7,7 +7,7 @@ const a = memberId('aaaaaaaa-0000-4000-8000-000000000000');
 const b = memberId('bbbbbbbb-0000-4000-8000-000000000000');
 
 describe('hybrid logical time', () => {
-  test('a stamp is later than all known ones, whatever the wall clock does', () => {
+  test('a stamp is later than all known ones, whatever the wall clock does', async () => {
     const wall = fc.nat(1_000);
     const happening = fc.oneof(
       fc.record({ wall }),
@@ -27,7 +27,7 @@ describe('hybrid logical time', () => {
         known.push(made);
       }
     });
-    expect(() => fc.assert(isLater)).not.toThrow();
+    await expect(fc.assert(isLater)).resolves.toBeUndefined();
   });
 
   test('follows the wall clock unless a known stamp is ahead', () => {

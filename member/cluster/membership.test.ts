@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clusterId, memberId } from '../base/cluster/ids.ts';
 import { Membership } from './membership.ts';
@@ -52,21 +52,25 @@ function mergeAll(states: readonly MembershipState[]): { state: unknown; version
 }
 
 describe('merging memberships', () => {
-  test('the order and number of messages make no difference', () => {
-    const isOne = fc.property(fc.array(state, { maxLength: 6 }), fc.infiniteStream(fc.nat()), (states, picks) => {
-      const shuffled = [...states, ...states];
-      for (let i = shuffled.length - 1; i > 0; i--) {
-        const j = (picks.next().value ?? 0) % (i + 1);
-        const held = shuffled[i];
-        const other = shuffled[j];
-        if (held !== undefined && other !== undefined) [shuffled[i], shuffled[j]] = [other, held];
-      }
-      expect(mergeAll(shuffled)).toEqual(mergeAll(states));
-    });
-    expect(() => fc.assert(isOne)).not.toThrow();
+  test('the order and number of messages make no difference', async () => {
+    const isOne = fc.property(
+      fc.array(state, { maxLength: 6 }),
+      fc.iterator(fc.nat(), { minLength: 12 }),
+      (states, picks) => {
+        const shuffled = [...states, ...states];
+        for (let i = shuffled.length - 1; i > 0; i--) {
+          const j = (picks.next().value ?? 0) % (i + 1);
+          const held = shuffled[i];
+          const other = shuffled[j];
+          if (held !== undefined && other !== undefined) [shuffled[i], shuffled[j]] = [other, held];
+        }
+        expect(mergeAll(shuffled)).toEqual(mergeAll(states));
+      },
+    );
+    await expect(fc.assert(isOne)).resolves.toBeUndefined();
   });
 
-  test('D10: never stores a record with a removed epoch', () => {
+  test('D10: never stores a record with a removed epoch', async () => {
     const isGone = fc.property(fc.array(state, { maxLength: 6 }), (states) => {
       const membership = new Membership();
       for (const part of states) {
@@ -74,10 +78,10 @@ describe('merging memberships', () => {
         for (const { id, epoch } of membership.members()) expect(epoch).toBeGreaterThan(membership.removedEpoch(id));
       }
     });
-    expect(() => fc.assert(isGone)).not.toThrow();
+    await expect(fc.assert(isGone)).resolves.toBeUndefined();
   });
 
-  test("D20: the owners' version grows with every change of members, and never shrinks", () => {
+  test("D20: the owners' version grows with every change of members, and never shrinks", async () => {
     const grows = fc.property(fc.array(state, { maxLength: 8 }), (states) => {
       const membership = new Membership();
       for (const part of states) {
@@ -87,6 +91,6 @@ describe('merging memberships', () => {
         expect(membership.ownersVersion()).toBeGreaterThanOrEqual(before.version + (isChanged ? 1 : 0));
       }
     });
-    expect(() => fc.assert(grows)).not.toThrow();
+    await expect(fc.assert(grows)).resolves.toBeUndefined();
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clusterId } from '../base/cluster/ids.ts';
 import { decodeMetadata, encodeMetadata, metadataLimitBytes, type Metadata } from './metadata.ts';
@@ -40,12 +40,12 @@ const metadata: fc.Arbitrary<Metadata> = fc.record({
 });
 
 describe('D29: metadata in gossip', () => {
-  test('metadata can be written and read back', () => {
+  test('metadata can be written and read back', async () => {
     const isKept = fc.property(metadata, (given) => {
       const encoded = encodeMetadata(given);
       expect(encoded.ok ? decodeMetadata(encoded.value) : given).toEqual(given);
     });
-    expect(() => fc.assert(isKept)).not.toThrow();
+    await expect(fc.assert(isKept)).resolves.toBeUndefined();
   });
 
   test('typical metadata takes few of the 512 bytes', () => {
@@ -71,7 +71,7 @@ describe('D29: metadata in gossip', () => {
     );
   });
 
-  test('bytes from other programs are never mistaken for metadata', () => {
+  test('bytes from other programs are never mistaken for metadata', async () => {
     const encoded = encodeMetadata(typical);
     const bytes = encoded.ok ? encoded.value : new Uint8Array();
     expect([new Uint8Array(), Uint8Array.of(1, 2, 3), bytes.subarray(0, bytes.length - 1)].map(decodeMetadata)).toEqual(
@@ -83,6 +83,6 @@ describe('D29: metadata in gossip', () => {
       decodeMetadata(noise);
       decodeMetadata(damaged);
     });
-    expect(() => fc.assert(neverThrows)).not.toThrow();
+    await expect(fc.assert(neverThrows)).resolves.toBeUndefined();
   });
 });

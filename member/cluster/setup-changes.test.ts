@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changesOf, withChanges } from './setup-changes.ts';
 
@@ -17,8 +17,8 @@ const sorted = (one) => ({
   inline: one.inline.toSorted(),
 });
 
-test('the changes turn the old setup into the new one', () => {
-  fc.assert(
+test('the changes turn the old setup into the new one', async () => {
+  await fc.assert(
     fc.property(setup, setup, (before, now) => {
       const { added, dropped } = changesOf(before, now);
       expect(sorted(withChanges(before, { ...added, dropped }))).toEqual(now);

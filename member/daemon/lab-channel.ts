@@ -46,7 +46,7 @@ export function openLabChannel(): LabChannel {
     close() {
       process.removeAllListeners('disconnect');
       process.removeAllListeners('message');
-      if (process.connected) process.disconnect();
+      if (process.connected) process.disconnect?.();
     },
   };
 }

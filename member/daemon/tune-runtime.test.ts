@@ -5,16 +5,12 @@ import { collectionFlag, growthFlag, runtimeFlags, youngGrowthFlag } from './tun
 test('the running Node knows every flag', () => {
   const { status, stderr } = spawnSync(
     process.execPath,
-    [...runtimeFlags(process.versions.v8), growthFlag(1e9), youngGrowthFlag(1e9), collectionFlag({}), '--eval', '0'],
+    [...runtimeFlags, growthFlag(1e9), youngGrowthFlag(1e9), collectionFlag({}), '--eval', '0'],
     {
       encoding: 'utf8',
     },
   );
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-});
-
-test.each(['12.4.254.21-node.56', '14.6.202.34-node.34'])('V8 %s gets no flag that it has dropped', (version) => {
-  expect(runtimeFlags(version)).not.toContain('--memory-reducer-single-gc');
 });
 
 test.each([

@@ -1,26 +1,19 @@
 /**
  * Configures V8. Run the benchmark before you add a flag, because most help one workload and hurt another:
- * `--interrupt-budget`, a fixed `--heap-growing-percent` and `--no-lazy-feedback-allocation` all do. Node 20 crashes with
- * `--no-parallel-marking`, and `--no-memory-reducer-for-small-heaps` makes V8 reject all cached bytecode.
+ * `--interrupt-budget`, a fixed `--heap-growing-percent` and `--no-lazy-feedback-allocation` all do.
+ * `--no-memory-reducer-for-small-heaps` makes V8 reject all cached bytecode.
  */
 import { setFlagsFromString } from 'node:v8';
 import { isYoungGenerationChosen, watchCollections, watchHeap } from '../io/memory/heap.ts';
 
-const isNode20 = (v8Version: string): boolean => v8Version.startsWith('11.3.');
-
-/**
- * The flags for a V8 version, as in `process.versions.v8`. V8 renames flags between versions, and prints an error for
- * each one that it doesn't know.
- */
-export function runtimeFlags(v8Version: string): readonly string[] {
-  return [
-    // A member's hot paths are a few loops over columns. With the default limit (920), the compiler inlines the same
-    // functions into every loop. That costs more CPU in the first few seconds than it ever saves.
-    '--max-inlined-bytecode-size-cumulative=300',
-    // When a member becomes idle, V8 normally collects garbage twice to free memory. The second pass frees nothing.
-    isNode20(v8Version) ? '--memory-reducer-single-gc' : '--memory-reducer-gc-count=1',
-  ];
-}
+/** V8 renames flags between versions, and prints an error for each one that it doesn't know. */
+export const runtimeFlags = [
+  // A member's hot paths are a few loops over columns. With the default limit (920), the compiler inlines the same
+  // functions into every loop. That costs more CPU in the first few seconds than it ever saves.
+  '--max-inlined-bytecode-size-cumulative=300',
+  // When a member becomes idle, V8 normally collects garbage twice to free memory. The second pass frees nothing.
+  '--memory-reducer-gc-count=1',
+];
 
 const mediumHeapBytes = 32e6;
 const largeHeapBytes = 64e6;
@@ -42,11 +35,11 @@ function growthPercent(liveBytes: number): number {
   return Math.max(33, Math.round((100 * garbageBytes) / liveBytes));
 }
 
-/** Node 20 lets each half of the young generation grow to 16 MiB. It grows by doubling, and some of it is overhead. */
+/** Each half of the young generation may grow to 16 MiB. It grows by doubling, and some of it is overhead. */
 const grownYoungBytes = 12e6;
 
 /**
- * Node 24 lets each half grow to 64 MiB, which a busy member soon fills. That limit is fixed once V8 has
+ * V8 would let each half grow to 64 MiB, which a busy member soon fills. That limit is fixed once V8 has
  * started, but the factor of growth is not. An idle member's young generation shrinks, and may then grow again.
  */
 export function youngGrowthFlag(capacityBytes: number): string {
@@ -65,7 +58,7 @@ interface OldGeneration {
   readonly pauseMs: number;
 }
 
-/** Node 24 also lets garbage fill a small heap for much longer. 1 starts a collection, and 0 leaves that to V8. */
+/** V8 also lets garbage fill a small heap for much longer. 1 starts a collection, and 0 leaves that to V8. */
 export function collectionFlag({ liveBytes, usedBytes, pauseMs }: OldGeneration): string {
   const isDue = liveBytes < largeHeapBytes && usedBytes > liveBytes + smallGarbageBytes && pauseMs > shortestPauseMs;
   return `--incremental-marking-hard-trigger=${isDue ? 1 : 0}`;
@@ -90,7 +83,7 @@ function limitSmallHeap(): void {
 }
 
 export function tuneRuntime(): void {
-  for (const flag of runtimeFlags(process.versions.v8)) setFlagsFromString(flag);
+  for (const flag of runtimeFlags) setFlagsFromString(flag);
   watchHeap((_isNearlyFull, liveBytes) => setFlagsFromString(growthFlag(liveBytes)));
-  if (!isNode20(process.versions.v8) && !isYoungGenerationChosen) limitSmallHeap();
+  if (!isYoungGenerationChosen) limitSmallHeap();
 }

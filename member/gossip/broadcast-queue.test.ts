@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BroadcastQueue, type FilledPacket } from './broadcast-queue.ts';
 import { transmitLimit } from './scaling.ts';
@@ -41,8 +41,8 @@ const action = fc.oneof(
 );
 
 describe('invariants of the queue', () => {
-  test('a packet never exceeds its limit, contains no message twice, and each message is sent at most as often as allowed', () => {
-    fc.assert(
+  test('a packet never exceeds its limit, contains no message twice, and each message is sent at most as often as allowed', async () => {
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 60 }), fc.integer({ min: 1, max: 8 }), (actions, limit) => {
         const queue = new BroadcastQueue();
         const sent = new Map<Uint8Array, number>();
@@ -61,8 +61,8 @@ describe('invariants of the queue', () => {
     );
   });
 
-  test('emptying the queue packet by packet sends every message exactly as often as allowed', () => {
-    fc.assert(
+  test('emptying the queue packet by packet sends every message exactly as often as allowed', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 300 }), { maxLength: 40 }),
         fc.integer({ min: 1, max: 8 }),
@@ -83,8 +83,8 @@ describe('invariants of the queue', () => {
     );
   });
 
-  test('each name is queued once, with its latest message', () => {
-    fc.assert(
+  test('each name is queued once, with its latest message', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 30 }), (names) => {
         const queue = new BroadcastQueue();
         const latest = new Map<string, Uint8Array>();

@@ -3,7 +3,7 @@
  * the same bytes and end at the same position. Otherwise an attacker could make a proxy and the member see different
  * requests.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createServer, type IncomingMessage } from 'node:http';
 import { Duplex } from 'node:stream';
 import { afterAll, expect, test } from 'vitest';
@@ -95,7 +95,7 @@ const head = fc
 test('if the fast path accepts a request, Node parses it the same way and agrees on where the next one starts', async () => {
   let taken = 0;
   await fc.assert(
-    fc.asyncProperty(head, async (text) => {
+    fc.property(head, async (text) => {
       const bytes = Buffer.from(
         `${text}hello/worldPOST /next HTTP/1.1\r\nHost: h\r\nContent-Length: 0\r\n\r\n`,
         'latin1',

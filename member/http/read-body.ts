@@ -46,7 +46,7 @@ export function unzipSmall(zipped: Buffer, limitBytes = largestBody): Buffer | u
   try {
     const chunkSize = Math.max(stated, zipped.length) + constants.Z_MIN_CHUNK;
     const { buffer, engine } = gunzipSync(zipped, { maxOutputLength, chunkSize, info: true }) as unknown as Unzipped;
-    // Only a full garbage collection frees an engine, and Node 24 seldom runs one. The body must not wait for that.
+    // Only a full garbage collection frees an engine, and V8 seldom runs one. The body must not wait for that.
     Reflect.set(engine, '_outBuffer', null);
     return buffer;
   } catch {

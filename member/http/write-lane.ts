@@ -153,7 +153,7 @@ export class WriteLane {
     this.isUnread = false;
     if (this.isBusy) return;
     this.advance();
-    if (this.socket.listeners('data').includes(this.onData)) this.socket.resume();
+    if (this.ownsSocket()) this.socket.resume();
   };
 
   /** Delays the response to slow the writer down. In the meantime, no more data is read from the socket. */
@@ -170,7 +170,7 @@ export class WriteLane {
         return;
       }
       this.advance();
-      if (!this.isUnread && this.socket.listeners('data').includes(this.onData)) this.socket.resume();
+      if (!this.isUnread && this.ownsSocket()) this.socket.resume();
     });
   }
 
@@ -185,6 +185,11 @@ export class WriteLane {
   private keep(rest: Buffer): void {
     this.chunks = rest.length === 0 ? [] : [rest];
     this.size = rest.length;
+  }
+
+  /** False once the connection has been handed over. */
+  private ownsSocket(): boolean {
+    return this.socket.listenerCount('data', this.onData) > 0;
   }
 
   private handOver(): void {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatBatch, parseBatch } from './batch-json.ts';
 import type { QueriedBatch } from './queried-batch.ts';
@@ -33,7 +33,7 @@ test('points in a recording may have their own tags', () => {
   expect(parsed.ok && parsed.value.pointTags).toEqual(own.pointTags);
 });
 
-test('a written batch can be read back', () => {
+test('a written batch can be read back', async () => {
   const value = fc.oneof(
     fc.double({ noNaN: true, noDefaultInfinity: true }).map((number) => number + 0),
     fc.string(),
@@ -57,7 +57,7 @@ test('a written batch can be read back', () => {
       fields:
         times.length === 0 ? [] : [{ name: 'v', values: times.map((_, index) => values[index % values.length] ?? 0) }],
     }));
-  fc.assert(
+  await fc.assert(
     fc.property(batches, (made) => {
       expect(parseBatch(formatBatch(made))).toEqual({ ok: true, value: made });
     }),

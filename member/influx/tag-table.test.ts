@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { byteOrder } from '../base/go/byte-order.ts';
 import { TagTable } from './tag-table.ts';
@@ -9,8 +9,8 @@ const tags = fc
   })
   .map((pairs) => pairs.toSorted(([a], [b]) => byteOrder(a, b)));
 
-test('two tag sets have the same ID if and only if their tags are equal', () => {
-  fc.assert(
+test('two tag sets have the same ID if and only if their tags are equal', async () => {
+  await fc.assert(
     fc.property(fc.array(tags, { maxLength: 200 }), (lists) => {
       const table = new TagTable();
       const numberOf = new Map<string, number>();

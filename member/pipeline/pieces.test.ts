@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { RunningScript } from './testing/run-script.ts';
 import { inPieces, randomLines } from './testing/random-points.ts';
@@ -68,9 +68,9 @@ stream
 }
 
 describe('the result does not depend on how points are split into requests', () => {
-  test.each(Object.entries(scripts))('%s', (_name, nodes) => {
+  test.each(Object.entries(scripts))('%s', async (_name, nodes) => {
     const lengths = fc.array(fc.integer({ min: 1, max: 12 }), { minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(randomLines, lengths, (lines, sizes) => {
         const whole = outcome(nodes, [lines]);
         expect(outcome(nodes, inPieces(lines, sizes))).toEqual(whole);

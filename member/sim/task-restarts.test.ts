@@ -1,5 +1,5 @@
 /** Restarts and edits change nothing for the person on call (rule D32). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { warningTexts } from '../health/warnings/warning.ts';
 import { source } from './sim-tasks.ts';
@@ -246,7 +246,7 @@ describe('for random scripts and data', () => {
       how: fc.constantFrom('restart', 'reload'),
     });
     await fc.assert(
-      fc.asyncProperty(cases, async ({ script: text, a, b, ending: last, at, how }) => {
+      fc.property(cases, async ({ script: text, a, b, ending: last, at, how }) => {
         const points = Array.from({ length: 100 }, (_, index) => ({ a: a[index] ?? last, b: b[index] ?? 9 - last }));
         const whole = await play(text, points, () => undefined);
         const broken = await play(text, points, (bench, index) => index === at && interruptions[how](bench, text));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import { definePipeline } from '../pipeline/define.ts';
@@ -86,7 +86,7 @@ const step = fc.record({
   act: fc.constantFrom('', '', '', 'read', 'reload'),
 });
 
-test('the index changes no alert, error or counter', () => {
+test('the index changes no alert, error or counter', async () => {
   let skipped = 0;
   const steps = fc.array(step, { minLength: 5, maxLength: 20 });
   const property = fc.property(fc.array(script, { minLength: 16, maxLength: 24 }), steps, (scripts, all) => {
@@ -103,7 +103,7 @@ test('the index changes no alert, error or counter', () => {
     }
     expect(reads[1]).toEqual(reads[0]);
   });
-  fc.assert(property, { numRuns: Number(process.env.INDEX_RUNS ?? 15) });
+  await fc.assert(property, { numRuns: Number(process.env.INDEX_RUNS ?? 15) });
   expect(skipped).toBeGreaterThan(100);
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readVars, rowOfVars, varsOfRow, wireVars, type TaskVars } from './task-vars.ts';
 import type { WireValue } from '../base/values/wire-value.ts';
@@ -75,7 +75,7 @@ const scalar: fc.Arbitrary<WireValue> = fc.oneof(
   fc.boolean().map((value) => ({ type: 'bool', value })),
 );
 
-test('variables can be stored and read back', () => {
+test('variables can be stored and read back', async () => {
   const variables = fc.dictionary(
     fc.stringMatching(/^[a-z]+$/),
     fc.oneof(
@@ -83,7 +83,7 @@ test('variables can be stored and read back', () => {
       fc.array(scalar).map((value) => ({ type: 'list', value })),
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(variables, (wire) => {
       const vars = read(wire);
       // Round-trips the row through JSON, as the store does. This turns -0 into 0.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { jsonText } from '../base/go/json-text.ts';
 import { escapers } from './html-escapers.ts';
@@ -30,16 +30,16 @@ function jsonChar(char: string): string {
   return shortJson[char] ?? (isEscaped ? `\\u${code.toString(16).padStart(4, '0')}` : char);
 }
 
-test('escaping a text in JSON equals escaping its characters one by one', () => {
-  fc.assert(
+test('escaping a text in JSON equals escaping its characters one by one', async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       expect(jsonText(text)).toBe(`"${Array.from(text, jsonChar).join('')}"`);
     }),
   );
 });
 
-test('escaping a text in HTML equals escaping its characters one by one', () => {
-  fc.assert(
+test('escaping a text in HTML equals escaping its characters one by one', async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       expect(escapers.html(text)).toBe(Array.from(text, (char) => html[char] ?? char).join(''));
     }),

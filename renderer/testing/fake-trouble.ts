@@ -29,7 +29,7 @@ export function fakeTrouble(now: number): TroubleFacts {
     ],
     versions: [
       { name: 'Kapacitor Lab', version: '0.1.0' },
-      { name: 'Node', version: '20.19.0' },
+      { name: 'Node', version: '26.15.1' },
       { name: 'kapacitor-1', version: '1.5.4' },
     ],
   };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareAlerts, longestWindow, type RaisedAlert } from './compare-alerts.ts';
 
@@ -48,8 +48,8 @@ const alerts = fc.array(
   { maxLength: 12 },
 );
 
-test('each alert is in one row, and both directions find the same pairs', () => {
-  fc.assert(
+test('each alert is in one row, and both directions find the same pairs', async () => {
+  await fc.assert(
     fc.property(alerts, alerts, fc.nat(20), (before, after, seconds) => {
       const rows = compareAlerts(before, after, BigInt(seconds) * second);
       expect(new Set(rows.flatMap((row) => row.before ?? []))).toEqual(new Set(before));

@@ -21,7 +21,6 @@ import { projectFor } from '../io/project/project-order.ts';
 import { ignoredLines } from '../../../member/api/ignored-lines.ts';
 import { endWhenCutOff } from '../../../member/cli/client/cut-off.ts';
 import { isStartedForJob, serveJob, type JobHandlers } from './serve-job.ts';
-import { tuneForShortRun } from './short-run.ts';
 
 // Editors add options of their own, such as --stdio.
 const { values, positionals } = parseArgs({
@@ -117,7 +116,6 @@ async function main(): Promise<number | undefined> {
   return undefined;
 }
 
-tuneForShortRun();
 endWhenCutOff();
 main().then(
   (code) => (process.exitCode = code),

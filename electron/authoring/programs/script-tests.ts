@@ -27,7 +27,6 @@ import type { TestAlert } from '../script-tests/script-test.ts';
 import { pointText, type TestPoint } from '../script-tests/test-points.ts';
 import { endWhenCutOff } from '../../../member/cli/client/cut-off.ts';
 import { isStartedForJob, serveJob } from './serve-job.ts';
-import { tuneForShortRun } from './short-run.ts';
 import { resultOf, testJobs, warnSkipped } from './test-jobs.ts';
 
 const { values, positionals } = parseArgs({ strict: false, allowPositionals: true });
@@ -175,7 +174,6 @@ function amount(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-tuneForShortRun();
 endWhenCutOff();
 if (isStartedForJob) serveJob(testJobs);
 else

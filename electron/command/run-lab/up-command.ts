@@ -297,7 +297,7 @@ function printReady({ lab }: OpenedHost, ui: string | null, output: Output): voi
   // If this process was started in the background, notify the parent command that the lab is ready.
   if (isDetachedChild()) {
     sendToParent({ line, text });
-    process.disconnect();
+    process.disconnect?.();
   }
 }
 

@@ -10,7 +10,7 @@ const checkoutStep = '      - uses: actions/checkout@v5';
 
 const installSteps = `      - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       # The packed file is already built, and these commands need no Electron.
       - name: Install
         run: npm install --global --legacy-peer-deps --allow-remote=root "\${KAPACITOR_LAB:?set this variable in the settings}"`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
 import { isSeries, readSeries, seriesField, seriesKey, seriesWarnings } from './read-series.ts';
@@ -127,14 +127,14 @@ test('tells the notation from line protocol and tables', () => {
     expect([text, isSeries(text)]).toEqual([text, false]);
 });
 
-test('any text is either refused, or gives lines that a member accepts', () => {
+test('any text is either refused, or gives lines that a member accepts', async () => {
   const words = ['1', '-2.5', '3i', '1e30', '"a"', 'true', 'gap', 'for 20s', 'to 9 over 1m', 'rising 5/s', ',', ', '];
   const steps = fc.array(fc.constantFrom(...words, '2 times (', ')', 'between 1 and 1e-9', ', repeat'), {
     maxLength: 5,
   });
   const key = fc.array(fc.constantFrom('m', ',a=b', ',c=', '|d', '\\', '\\ ', '=', 'é', '"'), { maxLength: 4 });
   const request = { database: 'db', retentionPolicy: 'rp', precision: 'n', nowNs: 0n } as const;
-  fc.assert(
+  await fc.assert(
     fc.property(key, steps, (parts, all) => {
       const lines = seriesToLines(`m${parts.join('')}\n  v: ${all.join(' ')}`);
       const parsed = lines.ok ? new LineProtocolParser().parse(new TextEncoder().encode(lines.value), request) : null;

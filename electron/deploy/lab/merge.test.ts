@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 import { canRollOut } from '../../contract/connections.ts';
@@ -80,10 +80,10 @@ describe('changes to a copy', () => {
     ]);
   });
 
-  it('are empty if only the cluster changed, and use the lab’s script if only the lab changed', () => {
+  it('are empty if only the cluster changed, and use the lab’s script if only the lab changed', async () => {
     const lines = fc.array(fc.constantFrom('stream', '    |from()', '    |alert()', '// note', ''), { maxLength: 8 });
     const tasks = lines.map((all) => task({ script: all.join('\n') }));
-    fc.assert(
+    await fc.assert(
       fc.property(tasks, tasks, (copied, now) => {
         expect(result([copied], [copied], [now])).toEqual([]);
         expect(result([copied], [now], [copied])).toEqual(now.script === copied.script ? [] : [[now]]);

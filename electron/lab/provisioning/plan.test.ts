@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import toml from '@iarna/toml';
 import { present } from '../../../member/base/errors/assert.ts';
@@ -91,8 +91,8 @@ describe('plan', () => {
     expect(plan({}, opened)).toEqual({ ...plan(), redirectsOutsideAlerts: false });
   });
 
-  test('whatever ports are in use, the planned ones are distinct, free and unchanged after saving', () => {
-    fc.assert(
+  test('whatever ports are in use, the planned ones are distinct, free and unchanged after saving', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 20 }),
         fc.array(fc.integer({ min: 19_050, max: 19_180 })),

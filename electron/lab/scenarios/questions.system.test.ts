@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { createSilence } from '../../../member/api/routes/alerts.ts';
 import { publishedAt } from '../../contract/alert-times.ts';
@@ -60,7 +60,7 @@ test.for([2_000, 10_000])(
       { 'no-data': second },
     ];
     const seed = Number(process.env['QUESTION_SEED'] ?? 1) + delayPerMemberMs;
-    const [drawn] = fc.sample(fc.shuffledSubarray(faults, { minLength: 4 }), { seed, numRuns: 1 });
+    const [drawn] = await fc.sample(fc.shuffledSubarray(faults, { minLength: 4 }), { seed, numRuns: 1 });
     const inboxOf = (host) => lab.running.inboxAfter(0).deliveries.filter(({ event }) => event === `cpu_high:${host}`);
     const told = [`CRITICAL ${first}`, `OK ${first}`, `CRITICAL ${second}`, `OK ${first}`];
 

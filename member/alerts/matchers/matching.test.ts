@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { compileMatch, MatchIndex } from './matching.ts';
 import { listsTag, packMatch, unpackMatch } from './packed-match.ts';
@@ -44,7 +44,7 @@ it.each([{ 'dc!': 'ams2' }, { [listsTag]: '{' }, { [listsTag]: '{}' }])('keeps t
   expect(compileMatch(unpackMatch({ ...any, tags }))(alert)).toBe(false);
 });
 
-it('finds the same silences with the index as without', () => {
+it('finds the same silences with the index as without', async () => {
   const fields = (...words: string[]) => {
     const word = fc.constantFrom(...words);
     return fc.record({ topic: word, id: word, task: word, tags: fc.dictionary(fc.constantFrom('x', 'y'), word) });
@@ -53,7 +53,7 @@ it('finds the same silences with the index as without', () => {
   const silence = fc
     .tuple(fields('', '', 'a', 'ab', 'a*', '*'), lists, lists)
     .map(([plain, among, except]) => ({ ...plain, 'tags-in': among, 'tags-not-in': except }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(silence), fields('', 'a', 'ab'), (matches, one) => {
       const index = new MatchIndex();
       for (const match of matches) index.add(match, match);

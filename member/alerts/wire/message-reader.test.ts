@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readPeerAnswer, readPeerRequest } from './message-reader.ts';
 import { publication } from '../testing/publications.ts';
@@ -46,8 +46,8 @@ describe('messages from peers', () => {
     ).toBe('request.copies[0].publication.series[0].values[0][0]: expected a data value');
   });
 
-  test('no value can make the reader throw', () => {
-    fc.assert(
+  test('no value can make the reader throw', async () => {
+    await fc.assert(
       fc.property(fc.anything(), (value) => {
         expect(typeof readPeerRequest(value).ok).toBe('boolean');
         expect(typeof readPeerAnswer(value).ok).toBe('boolean');
@@ -55,7 +55,7 @@ describe('messages from peers', () => {
     );
   });
 
-  test('publications survive conversion to JSON, including 64-bit integers and special floats', () => {
+  test('publications survive conversion to JSON, including 64-bit integers and special floats', async () => {
     const value = fc.oneof(
       fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
       fc.double(),
@@ -63,7 +63,7 @@ describe('messages from peers', () => {
       fc.boolean(),
       fc.constant(null),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(value, (given) => {
         expect(fromWireValue(JSON.parse(JSON.stringify(toWireValue(given))))).toEqual(given);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeUtf8, textOf } from './utf8.ts';
 
@@ -15,9 +15,9 @@ test.each([
   expect(textOf(Uint8Array.from([0x7b, ...bytes, 0x7d]), 1, 1 + bytes.length)).toBe(text);
 });
 
-test('decodes a range of bytes like the standard decoder', () => {
+test('decodes a range of bytes like the standard decoder', async () => {
   const bytes = fc.uint8Array({ maxLength: 80, max: 0x90 });
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, fc.nat(80), fc.nat(80), (all, from, length) => {
       const start = Math.min(from, all.length);
       const end = Math.min(start + length, all.length);

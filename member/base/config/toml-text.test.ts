@@ -1,5 +1,5 @@
 import toml from '@iarna/toml';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { tomlChanges, tomlEntries, valueText, withTomlChange, type TomlChange } from './toml-text.ts';
 
@@ -78,7 +78,7 @@ describe('a change', () => {
   });
 });
 
-test('applying the changes between two files gives the first file the settings of the second', () => {
+test('applying the changes between two files gives the first file the settings of the second', async () => {
   const value = fc.oneof(fc.integer({ min: 0, max: 9 }).map(String), fc.constantFrom('"a # b"', '["x", "]"]', 'true'));
   const option = fc.tuple(fc.constantFrom('one', 'two', 'three'), value);
   const options = fc.uniqueArray(option, { selector: ([key]) => key });
@@ -90,7 +90,7 @@ test('applying the changes between two files gives the first file the settings o
       ({ top, alert, lists }) =>
         `${lines(top)}[alert]\n${lines(alert)}${lists.map((each) => `[[list]]\n${lines(each)}`).join('')}`,
     );
-  fc.assert(
+  await fc.assert(
     fc.property(made, made, (before, now) => {
       const changes: readonly TomlChange[] = tomlChanges(before, now);
       const changed = changes.reduce(withTomlChange, before);

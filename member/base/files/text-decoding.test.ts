@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { savedForms } from '../../io/testing/saved-forms.ts';
 import { decodeFile, decodeMixed, decodeText } from './text-decoding.ts';
@@ -21,9 +21,9 @@ test('only the invalid bytes are read as Windows-1252', () => {
   expect(decodeText(Buffer.from('a real \uFFFD'))).toEqual({ text: 'a real \uFFFD', warnings: [] });
 });
 
-test('no bytes are lost, and valid text never changes', () => {
-  fc.assert(fc.property(fc.uint8Array(), (bytes) => !decodeMixed(bytes).includes('\uFFFD')));
-  fc.assert(
+test('no bytes are lost, and valid text never changes', async () => {
+  await fc.assert(fc.property(fc.uint8Array(), (bytes) => !decodeMixed(bytes).includes('\uFFFD')));
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (valid) => {
       expect(decodeMixed(Buffer.concat([Buffer.from(valid), Buffer.of(0xfc)]))).toBe(`${valid}ü`);
     }),

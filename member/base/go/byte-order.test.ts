@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { byteOrder } from './byte-order.ts';
 
@@ -18,8 +18,8 @@ const letters = fc.constantFrom(
 );
 const texts = fc.array(letters, { maxLength: 4 }).map((parts) => parts.join(''));
 
-test('sorts texts by their UTF-8 bytes', () => {
-  fc.assert(
+test('sorts texts by their UTF-8 bytes', async () => {
+  await fc.assert(
     fc.property(texts, texts, (a, b) => {
       expect(Math.sign(byteOrder(a, b))).toBe(Math.sign(Buffer.compare(Buffer.from(a), Buffer.from(b))));
     }),

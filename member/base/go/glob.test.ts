@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileGlob } from './glob.ts';
 
@@ -45,10 +45,10 @@ test.each(['[]a]', '[]', '[', '[^', '[^]', '[^bc', '[a', '[a-', 'a[', '[-x]', '[
   },
 );
 
-test('matches as a regular expression does', () => {
+test('matches as a regular expression does', async () => {
   const letters = fc.array(fc.constantFrom('a', 'b', '/'), { maxLength: 8 });
   const pattern = fc.array(fc.constantFrom('a', 'b', '/', '?', '*', '[ab]'), { minLength: 1, maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(pattern, letters, (glob, text) => {
       const expression = glob.join('').replaceAll('?', '[^/]').replaceAll('*', '[^/]*');
       expect(matches(glob.join(''), text.join(''))).toBe(new RegExp(`^${expression}$`).test(text.join('')));

@@ -7,8 +7,8 @@ export interface TrustSources<Context> {
   readonly fs: { readFileSync(path: string, encoding: 'utf8'): string; readdirSync(path: string): string[] };
   readonly tls: {
     readonly rootCertificates: readonly string[];
-    /** Reads the stores of Windows and macOS. Missing before Node 22.15. */
-    readonly getCACertificates?: (type: 'system') => string[];
+    /** Reads the stores of Windows and macOS. */
+    readonly getCACertificates: (type: 'system') => string[];
     createSecureContext(options: { ca: string[] }): Context;
   };
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -73,7 +73,7 @@ function readAuthorities({ fs, tls, environment, platform }: TrustSources<unknow
   const folders = folder !== '' ? folder.split(platform === 'win32' ? ';' : ':') : hasStore ? [] : usualFolders;
   const texts = [
     ...tls.rootCertificates,
-    ...(hasStore ? (tls.getCACertificates?.('system') ?? []) : []),
+    ...(hasStore ? tls.getCACertificates('system') : []),
     read(extra),
     files.map(read).find((text) => text !== '') ?? '',
     ...folders.flatMap((path) => (ifReadable(() => fs.readdirSync(path)) ?? []).map((name) => read(`${path}/${name}`))),

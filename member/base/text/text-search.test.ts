@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fitsPieces, hasInOrder } from './text-search.ts';
 
 const textOf = (maxLength) => fc.string({ unit: fc.constantFrom('a', 'b'), maxLength });
 
-test('pieces fit where a regular expression with wildcards between them matches', () => {
+test('pieces fit where a regular expression with wildcards between them matches', async () => {
   const pieceLists = fc.array(textOf(2), { minLength: 1, maxLength: 4 });
 
-  fc.assert(
+  await fc.assert(
     fc.property(textOf(6), pieceLists, fc.nat(1), (text, pieces, gap) => {
       const pattern = new RegExp(`^${pieces.join(`.{${gap},}`)}$`);
       expect(fitsPieces(text, pieces, gap)).toBe(pattern.test(text));

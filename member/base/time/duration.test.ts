@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ageText, formatGoDuration, parseGoDuration, parseLongDuration } from './duration.ts';
 
@@ -24,8 +24,8 @@ test('a long duration may have days and weeks', () => {
   expect(hours).toEqual([216, 36, 36]);
 });
 
-test('every 64-bit duration can be printed and read back', () => {
-  fc.assert(
+test('every 64-bit duration can be printed and read back', async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: -(2n ** 63n) + 1n, max: 2n ** 63n - 1n }), (ns) => {
       expect(parseGoDuration(formatGoDuration(ns))).toBe(ns);
     }),

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatRfc3339, parseRfc3339 } from './rfc3339.ts';
 
-test('every time can be printed and read back', () => {
+test('every time can be printed and read back', async () => {
   const times = fc.bigInt({ min: -62_135_596_800_000_000_000n, max: 253_402_300_799_999_999_999n });
-  fc.assert(
+  await fc.assert(
     fc.property(times, (ns) => {
       expect(parseRfc3339(formatRfc3339(ns))).toBe(ns);
     }),

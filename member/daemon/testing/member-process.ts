@@ -31,7 +31,7 @@ export async function bundleMember(entry = 'member/cli/kapacitord-main.ts', chec
     bundle: true,
     platform: 'node',
     format: 'cjs',
-    target: 'node18',
+    target: 'node26',
     supported: { 'dynamic-import': false },
     external: ['lmdb', 'nodemailer', 'mqtt', 'net-snmp', 'kafkajs'],
     logLevel: 'warning',

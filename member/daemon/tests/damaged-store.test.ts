@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, w
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { runWords } from '../../cli/testing/run-command.ts';
 import { useMembers } from '../testing/use-members.ts';
@@ -41,7 +41,7 @@ test(
   `a backup that is cut at ${cuts} random lengths opens whole, or is refused with a message`,
   { timeout: 1_200_000 },
   async () => {
-    const lengths = fc.sample(fc.noBias(fc.nat(backup.length - 1)), { numRuns: cuts, seed: 1 });
+    const lengths = await fc.sample(fc.noBias(fc.nat(backup.length - 1)), { numRuns: cuts, seed: 1 });
     for (const length of [...lengths, 0, 100, 8_192, backup.length - 4_096, backup.length - 1]) {
       const outcome = await startWith(backup.subarray(0, length));
       expect(outcome === 'whole' || refusal.test(outcome), `${length} bytes: ${outcome}`).toBe(true);

@@ -1,5 +1,5 @@
 /** Every route, command and link that takes an alert's ID or its topic, on a real member, with any text for them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { eventPath, topicPath } from '../../api/paths.ts';
 import { runWords } from '../../cli/testing/run-command.ts';
@@ -25,7 +25,7 @@ const known = [
   '*',
 ];
 const unit = fc.constantFrom(...Array.from('/./%2Fe?#&+ ;@*-"\t\\ü😀'));
-const drawn = fc.sample(fc.string({ unit, minLength: 1, maxLength: 8 }), { seed: 1, numRuns: 40 });
+const drawn = await fc.sample(fc.string({ unit, minLength: 1, maxLength: 8 }), { seed: 1, numRuns: 40 });
 const ids = [...new Set([...known, ...drawn, '', 'a\nb', 'ü'.repeat(4_000)])];
 
 const scriptFor = (topic: string): string =>

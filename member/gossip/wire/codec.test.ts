@@ -1,6 +1,6 @@
 /** Tests two codec invariants: anything that is written can be read back, and no input makes a reader throw. */
 import { crc32 as zlibCrc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { nilBytes } from './bytes.ts';
 import { readCompound, writeCompound } from './compound.ts';
@@ -93,8 +93,8 @@ const streamMessage: fc.Arbitrary<StreamMessage> = fc.oneof(
 );
 
 describe('round trips', () => {
-  test('messages in packets, compressed or not, with and without a checksum', () => {
-    fc.assert(
+  test('messages in packets, compressed or not, with and without a checksum', async () => {
+    await fc.assert(
       fc.property(packetMessage, fc.boolean(), fc.boolean(), (message, isCompressing, hasCrc) => {
         const envelope = { ...plainEnvelope, isCompressing };
         const packet = writePacket(envelope, writePacketMessage(message), hasCrc);
@@ -103,8 +103,8 @@ describe('round trips', () => {
     );
   });
 
-  test('messages in streams, in chunks of any size', () => {
-    fc.assert(
+  test('messages in streams, in chunks of any size', async () => {
+    await fc.assert(
       fc.property(
         streamMessage,
         fc.boolean(),
@@ -123,8 +123,8 @@ describe('round trips', () => {
     );
   });
 
-  test('compounds', () => {
-    fc.assert(
+  test('compounds', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ minLength: 1, maxLength: 200 }), { maxLength: 127 }), (parts) => {
         const reading = readCompound(writeCompound(parts).subarray(1));
         expect(reading.ok && { ...reading.value, parts: reading.value.parts.map((part) => [...part]) }).toEqual({
@@ -135,7 +135,7 @@ describe('round trips', () => {
     );
   });
 
-  test('LZW for random and repetitive data that fills its table several times', () => {
+  test('LZW for random and repetitive data that fills its table several times', async () => {
     const repetitive = fc
       .tuple(fc.uint8Array({ minLength: 1, maxLength: 50 }), fc.integer({ min: 1, max: 400 }))
       .map(([unit, times]) => {
@@ -143,7 +143,7 @@ describe('round trips', () => {
         for (let i = 0; i < times; i++) repeated.set(unit, i * unit.length);
         return repeated;
       });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 20_000, size: 'max' }), repetitive), (plain) => {
         const unpacked = lzwDecompress(lzwCompress(plain), { bytes: megabyte });
         expect(unpacked.ok && Buffer.compare(unpacked.value, plain)).toBe(0);
@@ -152,8 +152,8 @@ describe('round trips', () => {
     );
   });
 
-  test('integers in their shortest form', () => {
-    fc.assert(
+  test('integers in their shortest form', async () => {
+    await fc.assert(
       fc.property(u32, (value) => {
         const written = new MsgpackWriter().uint(value).done();
         expect(new MsgpackReader(written).uint(0xffff_ffff)).toBe(value);
@@ -173,8 +173,8 @@ describe('readers with invalid input', () => {
       return written;
     });
 
-  test('a packet reader never throws', () => {
-    fc.assert(
+  test('a packet reader never throws', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 300 }), damaged), (input) => {
         const { messages, rejections } = readPacket(plainEnvelope, input);
         expect(messages.length + rejections.length).toBeGreaterThanOrEqual(input[0] === 7 ? 0 : 1);
@@ -184,8 +184,8 @@ describe('readers with invalid input', () => {
     );
   });
 
-  test('a stream reader never throws', () => {
-    fc.assert(
+  test('a stream reader never throws', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(fc.uint8Array({ maxLength: 300 }), damaged),
         fc.constantFrom(0, 2, 6, 8, 9, 13),
@@ -200,8 +200,8 @@ describe('readers with invalid input', () => {
     );
   });
 
-  test('LZW on random data ends in an error or in bytes, within its budget', () => {
-    fc.assert(
+  test('LZW on random data ends in an error or in bytes, within its budget', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 3_000 }), (noise) => {
         const budget = { bytes: 10_000 };
         const unpacked = lzwDecompress(noise, budget);
@@ -252,8 +252,8 @@ describe('readers with invalid input', () => {
   });
 });
 
-test('CRC-32 is the same as in zlib', () => {
+test('CRC-32 is the same as in zlib', async () => {
   const hasZlib = typeof zlibCrc32 === 'function';
   expect(crc32(new TextEncoder().encode('123456789'))).toBe(0xcbf43926);
-  fc.assert(fc.property(fc.uint8Array(), (input) => !hasZlib || crc32(input) === zlibCrc32(input)));
+  await fc.assert(fc.property(fc.uint8Array(), (input) => !hasZlib || crc32(input) === zlibCrc32(input)));
 });

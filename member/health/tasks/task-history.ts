@@ -152,7 +152,7 @@ export class TaskHistory {
     const data = this.#dataFacts();
     const misdated = data.intake === 'selected' ? this.#misdated : null;
 
-    // In Node 20, this is several times as fast as spreading.
+    // Unlike spreading, this makes no copy.
     return Object.assign(data, current, {
       failures: longestFirst.find((series) => !isOutput(series, this.#counters)) ?? null,
       lostWrites: longestFirst.find((series) => isOutput(series, this.#counters)) ?? null,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RangeQuery } from './range-query.ts';
 import type { QueryDimension } from './range-query.ts';
@@ -91,7 +91,7 @@ test("uses the node's grouping and fill", () => {
   ]);
 });
 
-test('printing a parsed query again gives the same text', () => {
+test('printing a parsed query again gives the same text', async () => {
   const name = fc.constantFrom('a', 'my b', 'from', 'q"x');
   const value = fc.oneof(
     fc.integer().map(String),
@@ -103,7 +103,7 @@ test('printing a parsed query again gives the same text', () => {
   const condition = fc
     .array(comparison, { minLength: 1, maxLength: 4 })
     .chain((parts) => fc.constantFrom(' AND ', ' OR ').map((word) => parts.join(word)));
-  fc.assert(
+  await fc.assert(
     fc.property(condition, (where) => {
       const once = textOf(`SELECT v FROM d.r.m WHERE ${where}`);
       const kept = once.slice(0, once.lastIndexOf(' AND time >='));
@@ -112,7 +112,7 @@ test('printing a parsed query again gives the same text', () => {
   );
 });
 
-test('no text makes the parser throw', () => {
+test('no text makes the parser throw', async () => {
   const piece = fc.constantFrom(
     'SELECT',
     'FROM',
@@ -131,7 +131,7 @@ test('no text makes the parser throw', () => {
     '-',
     'time(',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece), (pieces) => {
       expect(typeof parseSelect(pieces.join(' ')).ok).toBe('boolean');
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { present } from '../../base/errors/assert.ts';
 import { savedForms } from '../../io/testing/saved-forms.ts';
@@ -368,8 +368,8 @@ describe('the fast reader gives the same results as the complete one', () => {
     .map(([name, tags, fields, at]) => `${name}${tags} ${fields} ${at}`);
   const precisions = fc.constantFrom<Precision>('n', 'u', 'ms', 's', 'm', 'h');
 
-  test('for lines with every special case', () => {
-    fc.assert(
+  test('for lines with every special case', async () => {
+    await fc.assert(
       fc.property(fc.array(line, { maxLength: 5 }), precisions, (lines, precision) => {
         const body = lines.join('\n');
         expect(parsed(body, precision)).toEqual(reference(body, precision));
@@ -381,9 +381,9 @@ describe('the fast reader gives the same results as the complete one', () => {
   test.for([
     'm,a=1,ab=2,b=3 v=15.093066022591781,s="x y",b=t,i=-922337203685477580i,u=7u 1700000000\n',
     `${String.raw`m a\ b\,=1,\=c\ ="C:\\x \"y\" \z",d\\=2 1`}\n`,
-  ])('for a line like %j with a few wrong bytes, whether or not it is read', (usual) => {
+  ])('for a line like %j with a few wrong bytes, whether or not it is read', async (usual) => {
     const edit = fc.tuple(fc.nat(usual.length), fc.nat(1), fc.constantFrom('', ...' ,="\\\n\r\t.-#09abeiu'.split('')));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.noBias(edit), { minLength: 1, maxLength: 3 }), (edits) => {
         const edited = edits.reduce((text, [at, cut, put]) => text.slice(0, at) + put + text.slice(at + cut), usual);
         const body = usual + usual + edited + usual;
@@ -416,9 +416,9 @@ describe('the fast reader gives the same results as the complete one', () => {
     expect(parsed(body)).toEqual(reference(body, 'n'));
   });
 
-  test('for bodies that are parsed together while the cache is full', () => {
+  test('for bodies that are parsed together while the cache is full', async () => {
     const body = fc.array(good, { maxLength: 8 }).map((lines) => lines.join('\n'));
-    fc.assert(
+    await fc.assert(
       fc.property(body, fc.array(body, { maxLength: 4 }), (first, bodies) => {
         const parser = new LineProtocolParser({ seriesLimit: 1 });
         parsed(first, 'n', parser);
@@ -429,8 +429,8 @@ describe('the fast reader gives the same results as the complete one', () => {
     );
   });
 
-  test('for valid bodies, read twice by the same parser', () => {
-    fc.assert(
+  test('for valid bodies, read twice by the same parser', async () => {
+    await fc.assert(
       fc.property(fc.array(good, { maxLength: 30 }), precisions, (lines, precision) => {
         const parser = new LineProtocolParser();
         const body = lines.join('\n');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeMixed } from '../../base/files/text-decoding.ts';
 import { RecentTexts } from './recent-texts.ts';
@@ -9,8 +9,8 @@ import { RecentTexts } from './recent-texts.ts';
  */
 const bytes = fc.array(fc.constantFrom(0x61, 0x62, 0x20, 0xc3, 0xa9, 0xe9, 0xff, 0x80), { maxLength: 70 });
 
-test('a text always matches its bytes, whatever was read before', () => {
-  fc.assert(
+test('a text always matches its bytes, whatever was read before', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(bytes, bytes), { maxLength: 40 }), (reads) => {
       const texts = new RecentTexts();
       for (const [before, own] of [...reads, ...reads]) {

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { areSame, viewOf } from './same-bytes.ts';
 
-test('two byte ranges are equal if and only if all their bytes match', () => {
+test('two byte ranges are equal if and only if all their bytes match', async () => {
   const bytes = fc.uint8Array({ minLength: 12, maxLength: 12, max: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, bytes, fc.nat(12), fc.nat(12), fc.nat(12), (a, b, aStart, bStart, wanted) => {
       const length = Math.min(wanted, 12 - aStart, 12 - bStart);
       const piece = (all: Uint8Array, start: number): string => all.subarray(start, start + length).join();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hasValue, runsOf } from '../block.ts';
 import { LineProtocolParser } from './parse.ts';
@@ -18,7 +18,7 @@ function fieldsIn(body) {
 
 const digits = (most) => fc.stringMatching(new RegExp(`^[0-9]{1,${most}}$`));
 
-test('a float with an exponent is read exactly, or refused if it is too large', () => {
+test('a float with an exponent is read exactly, or refused if it is too large', async () => {
   const parts = [
     fc.constantFrom('', '-'),
     digits(20),
@@ -35,7 +35,7 @@ test('a float with an exponent is read exactly, or refused if it is too large', 
     const expected = Number.isFinite(Number(text)) ? [{ v: Number(text), w: 1 }] : ['invalid float'];
     expect(parsed.ok ? fieldsIn(parsed.value) : [.../invalid float/.exec(parsed.error)]).toEqual(expected);
   });
-  fc.assert(property, { numRuns: 3_000 });
+  await fc.assert(property, { numRuns: 3_000 });
 });
 
 test.for(['1e', '1e+', '1e5i', '1e5.0', '1e-+5', '1e5e5'])('%s is no number', (text) => {

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LazyList } from '../../base/values/lazy-list.ts';
 import { compactJson, prettyJson, type GoJson } from './go-json.ts';
 import { jsonPieces } from './json-pieces.ts';
 
-test('the pieces add up to the text that is written in one go', () => {
+test('the pieces add up to the text that is written in one go', async () => {
   const member = fc.oneof(fc.jsonValue(), fc.array(fc.jsonValue()), fc.constant(undefined));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.jsonValue(), fc.dictionary(fc.string(), member)), (given) => {
       const value = given as GoJson;
       expect([...jsonPieces(value, 'pretty')].join('')).toBe(prettyJson(value));

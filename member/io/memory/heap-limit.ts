@@ -1,5 +1,5 @@
 const mebibyte = 1024 * 1024;
-/** The largest young generation that V8 chooses by itself, as in Node 24. In Node 20 it is 48 MiB. */
+/** The largest young generation that V8 chooses by itself. */
 const mostYoungBytes = 192 * mebibyte;
 /** The largest share of the heap that V8 gives to the young generation by itself. */
 const mostYoungShare = 3 / 35;

@@ -1,6 +1,6 @@
 /**
- * kafkajs 2.2.4, with its faults corrected. It is no longer maintained, but the other clients don't fit: Confluent's is
- * a native module, and Platformatic's needs Node 22.
+ * kafkajs 2.2.4, with its faults corrected. It is no longer maintained, but Confluent's client is a native module, and
+ * Platformatic's has not been tried against our brokers.
  */
 import type { KafkaConfig } from 'kafkajs';
 import RequestQueue from 'kafkajs/src/network/requestQueue/index.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { PeerAnswer, PeerRequest } from '../../alerts/wire/messages.ts';
 import { present } from '../../base/errors/assert.ts';
@@ -338,7 +338,7 @@ describe('encoded messages', () => {
     });
   });
 
-  test('random bytes and damaged messages never cause an exception', () => {
+  test('random bytes and damaged messages never cause an exception', async () => {
     const sent = requests.map((request) => methodOf(request).writeRequest(request));
     const noise = fc.record({
       method: fc.constantFrom(...allMethods),
@@ -354,6 +354,6 @@ describe('encoded messages', () => {
         [method.readRequest(candidate), method.readResponse(candidate)].every(({ ok }) => typeof ok === 'boolean'),
       );
     });
-    expect(() => fc.assert(isReadOrRefused, { numRuns: 500 })).not.toThrow();
+    await expect(fc.assert(isReadOrRefused, { numRuns: 500 })).resolves.toBeUndefined();
   });
 });

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { open } from 'lmdb';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { openStore, type DurableStore } from './lmdb-store.ts';
@@ -116,7 +116,7 @@ test('any string is a key, and is read back as it was written', async () => {
       '',
       '\0',
       '\ud800',
-      ...fc.sample(anyKey, { numRuns: 800, seed: 1 }),
+      ...(await fc.sample(anyKey, { numRuns: 800, seed: 1 })),
     ]),
   ];
   await reopen().commit({ durability: 'sync', writes: keys.map((key, value) => ({ table: 't', key, value })) });

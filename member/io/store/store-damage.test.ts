@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { openStore } from './lmdb-store.ts';
 import { bytesIn, checkFile, storeDamage } from './store-damage.ts';
@@ -15,7 +15,7 @@ async function usedStore(afterCommit: (path: string) => void = () => undefined) 
   const store = openStore(path).value;
   const size = fc.oneof(fc.constant(null), fc.nat(200), fc.nat(5_000), fc.nat(40_000));
   const batch = fc.array(fc.tuple(fc.nat(400), size), { maxLength: 60, size: 'max' });
-  for (const rows of fc.sample(batch, { numRuns: 60, seed: 1 })) {
+  for (const rows of await fc.sample(batch, { numRuns: 60, seed: 1 })) {
     const writes = rows.map(([key, length]) => ({ table: 't', key: `${key}`, value: length && 'ü'.repeat(length) }));
     await store.commit({ durability: 'sync', writes });
     afterCommit(path);
@@ -33,7 +33,7 @@ test('finds nothing wrong with a store after any of its transactions', async () 
 
 test('a store that is cut, or has lost a page, is refused or still has every row', async () => {
   const { folder, rows, bytes } = await usedStore();
-  const pages = [0, 1, ...fc.sample(fc.noBias(fc.nat(bytes.length / 4_096 - 1)), { numRuns: 20, seed: 1 })];
+  const pages = [0, 1, ...(await fc.sample(fc.noBias(fc.nat(bytes.length / 4_096 - 1)), { numRuns: 20, seed: 1 }))];
   const damages = [
     (at: number) => bytes.subarray(0, at),
     (at: number) => Buffer.from(bytes).fill(0, at, at + 4_096),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { LatestPoints } from './latest-points.ts';
@@ -38,8 +38,8 @@ const step = fc.oneof(
   { weight: 1, arbitrary: group },
 );
 
-test('has the latest point of each group unchanged until the group is deleted', () => {
-  fc.assert(
+test('has the latest point of each group unchanged until the group is deleted', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
       const points = new LatestPoints();
       const rowOf = new Int32Array(256);

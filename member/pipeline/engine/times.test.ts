@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nanosOf, secondsOf, timeNs } from '../../influx/block.ts';
 import { alignTimes, roundNs, TimeGrid, truncateNs } from './times.ts';
@@ -30,8 +30,8 @@ const nearTurn = fc
   .map(({ unitNs, near, halves, off }) => ({ unitNs, ns: truncateNs(near, unitNs) + (halves * unitNs) / 2n + off }));
 const anywhere = fc.record({ unitNs: unit, ns: time });
 
-test('truncating gives the previous multiple since year 1, rounding the nearest one', () => {
-  fc.assert(
+test('truncating gives the previous multiple since year 1, rounding the nearest one', async () => {
+  await fc.assert(
     fc.property(time, unit, (ns, unitNs) => {
       const truncated = truncateNs(ns, unitNs);
       const rounded = roundNs(ns, unitNs);
@@ -46,8 +46,8 @@ test('a unit of zero leaves times unchanged', () => {
   expect([truncateNs(7n, 0n), roundNs(7n, 0n), truncateNs(7n, -3n)]).toEqual([7n, 7n, 7n]);
 });
 
-test('the result is the same for seconds with nanoseconds and for nanoseconds alone', () => {
-  fc.assert(
+test('the result is the same for seconds with nanoseconds and for nanoseconds alone', async () => {
+  await fc.assert(
     fc.property(fc.oneof(anywhere, nearTurn), ({ unitNs, ns }) => {
       const grid = new TimeGrid(unitNs);
       grid.truncate(secondsOf(ns), nanosOf(ns));
@@ -87,8 +87,8 @@ test.each([
   expect(parts(grid)).toEqual(wanted);
 });
 
-test('whole columns give the same results as single times', () => {
-  fc.assert(
+test('whole columns give the same results as single times', async () => {
+  await fc.assert(
     fc.property(fc.array(time, { maxLength: 8 }), unit, (all, unitNs) => {
       const times = { seconds: Float64Array.from(all, secondsOf), nanos: Int32Array.from(all, nanosOf) };
       expect(listed(alignTimes(times, all.length, 'truncate', unitNs))).toEqual(

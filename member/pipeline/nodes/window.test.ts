@@ -1,5 +1,5 @@
 /** Checks the `window` node against a naive implementation that filters lists, using random series. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { lineOf, postedRows, randomSeries } from '../testing/random-series.ts';
 import type { SeriesPoint } from '../testing/random-series.ts';
@@ -123,10 +123,10 @@ function withoutTooOld(got: readonly Window[], wanted: readonly Window[]): Windo
 
 const span = fc.constantFrom(500, 1000, 1500, 2000, 3000, 5000, 7000, 10_000, 60_000);
 
-test('windows with a period of time', () => {
+test('windows with a period of time', async () => {
   const every = fc.oneof({ weight: 4, arbitrary: span }, { weight: 1, arbitrary: fc.constant(0) });
   const settings = fc.record({ period: span, every, isAligned: fc.boolean(), isFilled: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(randomSeries(60), settings, (points, settings) => {
       const { period, every, isAligned, isFilled } = settings;
       const properties = [
@@ -142,9 +142,9 @@ test('windows with a period of time', () => {
   );
 });
 
-test('windows with a number of points', () => {
+test('windows with a number of points', async () => {
   const count = fc.integer({ min: 1, max: 7 });
-  fc.assert(
+  await fc.assert(
     fc.property(randomSeries(60), count, count, fc.boolean(), (points, period, every, isFilled) => {
       const properties = `.periodCount(${period}).everyCount(${every})${isFilled ? '.fillPeriod()' : ''}`;
       expect(played(points, properties)).toEqual(countWindows(points, period, every, isFilled));
@@ -153,11 +153,11 @@ test('windows with a number of points', () => {
   );
 });
 
-test('a window loses no point to one that comes late', () => {
+test('a window loses no point to one that comes late', async () => {
   const window = { period: 60_000, every: 10_000, isAligned: true, isFilled: false };
   const lateRounds = fc.array(fc.integer({ min: 0, max: 1 }), { minLength: 100, maxLength: 100 });
 
-  fc.assert(
+  await fc.assert(
     fc.property(lateRounds, (lateBy) => {
       // As from five hosts whose flushes have jitter.
       const points = lateBy.map((late, v) => ({ host: 'a', time: 10_000 * (Math.floor(v / 5) + 1 - late), v }));

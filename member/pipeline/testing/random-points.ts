@@ -2,7 +2,7 @@
  * Random points for property tests, with only a few distinct tag values. Timestamps increase, repeat or go back
  * slightly.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const field = fc.oneof(
   fc.integer({ min: -4, max: 9 }).map((value) => `v=${value}`),

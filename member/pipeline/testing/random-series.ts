@@ -2,7 +2,7 @@
  * Random series for comparing the engine with naive implementations. They have several groups, gaps and duplicate
  * timestamps, and are sorted by time.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export interface SeriesPoint {
   /** An empty string if the point has no such tag. */

@@ -2,7 +2,7 @@
  * Tests mathematical functions whose last digits depend on the algorithm used. Each is compared with a simple textbook
  * implementation.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseLambda } from '../syntax/parser.ts';
 import type { Cell } from './column.ts';
@@ -113,8 +113,8 @@ function off(got: Cell | undefined, wanted: number): number {
 }
 
 describe('functions with one argument', () => {
-  test.each(Object.entries(ofOne))('%s', (name, [range, way, digits]) => {
-    fc.assert(
+  test.each(Object.entries(ofOne))('%s', async (name, [range, way, digits]) => {
+    await fc.assert(
       fc.property(range, (x) => {
         expect(off(valuesOf(`${name}("x")`, [[x, 0]])[0], way(x))).toBeLessThanOrEqual(digits);
       }),
@@ -145,8 +145,8 @@ describe('functions with one argument', () => {
 });
 
 describe('functions with two arguments', () => {
-  test('hypot and pow', () => {
-    fc.assert(
+  test('hypot and pow', async () => {
+    await fc.assert(
       fc.property(between(-1e3, 1e3), between(-20, 20), (x, y) => {
         expect(off(valuesOf('hypot("x", "n")', [[x, y]])[0], Math.sqrt(x * x + y * y))).toBeLessThanOrEqual(1e-12);
         const base = Math.abs(x) / 100 + 0.5;
@@ -155,9 +155,9 @@ describe('functions with two arguments', () => {
     );
   });
 
-  test('pow10, jn and yn', () => {
+  test('pow10, jn and yn', async () => {
     const order = fc.integer({ min: 0, max: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(order, between(1, 30), fc.integer({ min: -20, max: 20 }), (n, x, power) => {
         expect(off(valuesOf('jn("n", "x")', [[x, n]], 'int')[0], besselJ(n, x))).toBeLessThanOrEqual(1e-8);
         const y = besselY(n, x);
@@ -170,8 +170,8 @@ describe('functions with two arguments', () => {
   });
 });
 
-test('sigma is the distance from the mean of all values so far, in sample standard deviations', () => {
-  fc.assert(
+test('sigma is the distance from the mean of all values so far, in sample standard deviations', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: -100, max: 100 }), { minLength: 1, maxLength: 20 }), (xs) => {
       const got = valuesOf(
         'sigma("x")',

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseLambda } from '../syntax/parser.ts';
 import type { Cell, Column, ValueType } from './column.ts';
@@ -108,8 +108,8 @@ describe('both back ends', () => {
   it.each<[Use, Use]>([
     ['filter', 'test'],
     ['map', 'value'],
-  ])('give the same results for %s and %s', (ofBlock, ofRow) => {
-    fc.assert(
+  ])('give the same results for %s and %s', async (ofBlock, ofRow) => {
+    await fc.assert(
       fc.property(lambdas, rows, fc.boolean(), (source, data, isSplit) => {
         const generated = programFor(source, 'generated');
         const closures = programFor(source, 'closures');
@@ -124,8 +124,8 @@ describe('both back ends', () => {
     );
   });
 
-  it('give the same results as the simple reference evaluator', () => {
-    fc.assert(
+  it('give the same results as the simple reference evaluator', async () => {
+    await fc.assert(
       fc.property(exactLambdas, rows, (source, data) => {
         const program = programFor(source, 'generated');
         if (program === undefined) return;

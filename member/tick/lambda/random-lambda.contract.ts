@@ -1,7 +1,7 @@
 /**
  * Generates random lambdas and matching rows. Most lambdas are correctly typed. They use every operator and function.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ReferenceRow, ReferenceValue } from './reference-values.contract.ts';
 
 /** The column names in a generated row, with their types. */

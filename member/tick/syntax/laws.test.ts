@@ -1,5 +1,5 @@
 /** Invariants of the parser and the formatter, for random scripts and for invalid text. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Program, StatementNode } from './node.ts';
 import { parseLambda, parseScript } from './parser.ts';
@@ -29,8 +29,8 @@ function meaning(text: string): unknown {
 }
 
 describe('any script', () => {
-  it('stays the same when it is formatted twice', () => {
-    fc.assert(
+  it('stays the same when it is formatted twice', async () => {
+    await fc.assert(
       fc.property(plainScripts, (text) => {
         const formatted = format(text);
         expect(format(formatted)).toBe(formatted);
@@ -39,8 +39,8 @@ describe('any script', () => {
     );
   });
 
-  it('if written over several lines, stabilizes after repeated formatting and keeps its meaning', () => {
-    fc.assert(
+  it('if written over several lines, stabilizes after repeated formatting and keeps its meaning', async () => {
+    await fc.assert(
       fc.property(scripts, (text) => {
         const wanted = meaning(text);
         let formatted = format(text);
@@ -57,9 +57,9 @@ describe('any script', () => {
 });
 
 describe('comments', () => {
-  it('are all kept before a statement or a call', () => {
+  it('are all kept before a statement or a call', async () => {
     const notes = (text: string): number => text.match(/\/\/ ?(note|first|second|third)/g)?.length ?? 0;
-    fc.assert(
+    await fc.assert(
       fc.property(scripts, (text) => {
         expect(notes(format(text))).toBe(notes(text));
       }),
@@ -128,8 +128,8 @@ const soup = fc
   .map((parts) => parts.flat().join(''));
 
 describe('any text', () => {
-  it('is parsed or refused, and an error names a line and character inside it', () => {
-    fc.assert(
+  it('is parsed or refused, and an error names a line and character inside it', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           mutated,
@@ -152,8 +152,8 @@ describe('any text', () => {
     );
   });
 
-  it('if it can be parsed, is formatted as text with the same meaning', () => {
-    fc.assert(
+  it('if it can be parsed, is formatted as text with the same meaning', async () => {
+    await fc.assert(
       fc.property(fc.oneof(mutated, soup), (text) => {
         if (!parseScript(text).ok) return;
         expect(meaning(format(text))).toEqual(meaning(text));

@@ -1,5 +1,5 @@
 /** Generates random valid scripts that use the whole language. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 type Text = fc.Arbitrary<string>;
 

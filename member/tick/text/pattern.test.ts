@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RE2JS } from 're2js';
 import { describe, expect, it, vi } from 'vitest';
 import { nativeTest } from './native-pattern.ts';
@@ -130,9 +130,9 @@ describe('the native engine', () => {
     expect(test('🔥 full1')).toBe(true);
   });
 
-  it('gives the same results as RE2 wherever it is used', () => {
+  it('gives the same results as RE2 wherever it is used', async () => {
     let used = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(piece, { maxLength: 6 }).map((parts) => parts.join('')),
         fc.array(

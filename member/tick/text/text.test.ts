@@ -5,7 +5,7 @@ import { goQuote, goQuoteRune } from '../../base/go/go-quote.ts';
 import { formatFloatPlain } from '../../base/go/plain-float.ts';
 import { utf8Length } from '../../base/bytes/utf8.ts';
 import { decodeUtf8, encodeUtf8 } from './utf8.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 describe('durations', () => {
   it.each([
@@ -42,8 +42,8 @@ describe('durations', () => {
     expect(formatDuration(ns)).toBe(text);
   });
 
-  it('whole microseconds can be written and read back', () => {
-    fc.assert(
+  it('whole microseconds can be written and read back', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 52n), max: 2n ** 52n }), (us) => {
         expect(parseDuration(formatDuration(us * 1_000n))).toEqual({ ok: true, value: us * 1_000n });
       }),
@@ -107,8 +107,8 @@ describe('floats', () => {
     ]);
   });
 
-  it('can be written without an exponent and read back', () => {
-    fc.assert(
+  it('can be written without an exponent and read back', async () => {
+    await fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
         expect(Object.is(Number(formatFloatPlain(value)), value)).toBe(true);
         expect(parseFloat64(formatFloatShort(value))).toBe(value);
@@ -132,8 +132,8 @@ describe('quoting', () => {
 });
 
 describe('UTF-8', () => {
-  it('counts and cuts bytes', () => {
-    fc.assert(
+  it('counts and cuts bytes', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (a) => {
         expect(utf8Length(a)).toBe(encodeUtf8(a).length);
         expect(decodeUtf8(encodeUtf8(a))).toBe(a);

@@ -2,7 +2,7 @@
  * Checks that every rule can be parsed back from its script, and that the script fires in the real engine when the rule
  * says it should.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { preview } from '../../../electron/authoring/preview/preview.ts';
@@ -149,8 +149,8 @@ const rules: fc.Arbitrary<Rule> = fc.record({
 });
 
 describe('any rule', () => {
-  test('comes back from its own script', () => {
-    fc.assert(
+  test('comes back from its own script', async () => {
+    await fc.assert(
       fc.property(rules, (rule) => {
         const script = scriptOf(rule);
         expect(parseScript(script)).toMatchObject({ ok: true });
@@ -211,11 +211,11 @@ const holds: Readonly<Record<Comparison, (a: number, b: number) => boolean>> = {
 };
 
 describe('in the real engine', () => {
-  test('a threshold rule fires at the level whose limit the value breaks', () => {
+  test('a threshold rule fires at the level whose limit the value breaks', async () => {
     const few = fc.integer({ min: -3, max: 3 });
     const near = levelsOf(fc.record({ is: fc.constantFrom(...comparisons), value: fc.option(few) }));
     const steady = fc.constantFrom('mean', 'median', 'max', 'min', 'last' as const);
-    fc.assert(
+    await fc.assert(
       fc.property(near, few, steady, (limits, value, take) => {
         const isBroken = (one: Limit): boolean => one.value !== null && holds[one.is](value, one.value);
         const level = isBroken(limits.crit) ? 'CRITICAL' : isBroken(limits.warn) ? 'WARNING' : null;
@@ -272,10 +272,10 @@ describe('in the real engine', () => {
     expect(fired.map(({ timeNs, level }) => `${(timeNs - startNs) / 1_000_000_000n} ${level[0]}`)).toEqual(expected);
   });
 
-  test('a relative rule fires when the value has changed enough, in the direction that was asked for', () => {
+  test('a relative rule fires when the value has changed enough, in the direction that was asked for', async () => {
     const amount = fc.integer({ min: 1, max: 200 });
     const direction = fc.constantFrom('either', 'up', 'down' as const);
-    fc.assert(
+    await fc.assert(
       fc.property(amount, amount, direction, fc.boolean(), (before, now, direct, isPercent) => {
         const rule: Rule = {
           ...cpu,
@@ -371,7 +371,7 @@ describe("a user's text", () => {
     (value) => ({ only: { tag: 't', value } }),
   ];
 
-  test('stays text wherever it stands, or is refused for the backslash at its end', () => {
+  test('stays text wherever it stands, or is refused for the backslash at its end', async () => {
     const property = fc.property(text, fc.constantFrom(...places), (value, place) => {
       const rule = { ...cpu, take: 'ratio', whole: 'all', isCounter: true, ...place(value) };
       const parsed = ruleOf(scriptOf(rule), rule);
@@ -382,7 +382,7 @@ describe("a user's text", () => {
         problem ?? parsed,
       );
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 
   test.for(["Clean up 'C:\\temp'", 'C:\\', "\\ ''').exec('x"])('%s is a message', (message) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { roundStep, ticksOf, timeScale } from './time-scale.ts';
 
@@ -25,8 +25,8 @@ test('an event without any step still has a scale', () => {
   expect(scale.x(5)).toBeLessThan(100);
 });
 
-test('a later time is never further left', () => {
-  expect(() =>
+test('a later time is never further left', async () => {
+  await expect(
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 300_000 }), { maxLength: 12 }),
@@ -38,7 +38,7 @@ test('a later time is never further left', () => {
         },
       ),
     ),
-  ).not.toThrow();
+  ).resolves.toBeUndefined();
 });
 
 describe('ticks', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { HostState, LabMember, MemberStatusName } from '../../../electron/contract/state.ts';
 import { agreeingMembers, aHost, aView, memberName } from '../../../electron/contract/testing/states.ts';
@@ -76,11 +76,11 @@ test('of two equal sides, the one with the owner of lowest rank comes first and 
   expect([sides, rings?.[4]]).toEqual([['34', '12'], 'dead']);
 });
 
-test('every answering member is on exactly one side, and the sides have lost each other, whatever they believe', () => {
+test('every answering member is on exactly one side, and the sides have lost each other, whatever they believe', async () => {
   const members = ['1', '2', '3', '4', '5', '6'];
   const status = fc.constantFrom<MemberStatusName>('alive', 'suspect', 'dead');
   const views = fc.dictionary(fc.constantFrom(...members), status);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(fc.constantFrom(...members), views), (said) => {
       const known = beliefs(said);
       const { sides, rings } = sidesAndRings(members, known);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { InfluxFailure } from '../../environment.ts';
 import { firstRetryMs, giveUpMs, longestRetryMs, maxHeldPoints, Outbox, patienceMs } from './outbox.ts';
@@ -146,13 +146,13 @@ describe('the outbox of influxDBOut', () => {
     expect([world.outbox.isEmpty, world.outbox.nextDeadline()]).toEqual([true, Infinity]);
   });
 
-  test('whatever InfluxDB does, every point is written, lost or waiting, and all stay in order', () => {
+  test('whatever InfluxDB does, every point is written, lost or waiting, and all stay in order', async () => {
     const step = fc.oneof(
       fc.record({ add: fc.integer({ min: 1, max: 40_000 }) }),
       fc.constantFrom('fine', 'away', 'refused'),
       fc.record({ pass: fc.integer({ min: 0, max: 40_000 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const world = new World();
         let [added, count] = [0, 0];

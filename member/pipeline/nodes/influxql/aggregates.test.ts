@@ -2,7 +2,7 @@
  * Tests the aggregate functions with integers that a float can't represent exactly. The results must be exact and wrap
  * around at 64 bits.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { present } from '../../../base/errors/assert.ts';
 import { LineProtocolParser } from '../../../influx/line-protocol/parse.ts';
@@ -92,16 +92,16 @@ const ways: Readonly<Record<string, [Aggregate, (all: readonly bigint[]) => unkn
   top: [aggregates.extremes(12, [], 'top'), (all) => all],
 };
 
-test.each(Object.entries(ways))('%s', (_name, [aggregate, way]) => {
-  fc.assert(
+test.each(Object.entries(ways))('%s', async (_name, [aggregate, way]) => {
+  await fc.assert(
     fc.property(integers, (all) => {
       expect(resultOf(aggregate, all)).toEqual(way(all));
     }),
   );
 });
 
-test('cumulativeSum, difference and movingAverage', () => {
-  fc.assert(
+test('cumulativeSum, difference and movingAverage', async () => {
+  await fc.assert(
     fc.property(integers, (all) => {
       expect(rowsOf(transformations.cumulativeSum, all)).toEqual(all.map((_, index) => total(all.slice(0, index + 1))));
       expect(rowsOf(transformations.differenceOf, all)).toEqual(

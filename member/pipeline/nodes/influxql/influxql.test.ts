@@ -1,5 +1,5 @@
 /** Compares every InfluxQL function with a naive implementation, using random batches and streams. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lineOf, postedRows, randomSeries } from '../../testing/random-series.ts';
 import type { PostedRow, SeriesPoint } from '../../testing/random-series.ts';
@@ -128,8 +128,8 @@ const rounded = (value: unknown): unknown => (typeof value === 'number' ? Number
 const size = fc.integer({ min: 1, max: 9 });
 
 describe('for batches', () => {
-  test.each(Object.entries(aggregates))('%s', (call, way) => {
-    fc.assert(
+  test.each(Object.entries(aggregates))('%s', async (call, way) => {
+    await fc.assert(
       fc.property(randomSeries(), size, fc.boolean(), fc.boolean(), (series, count, isInt, isPointTimes) => {
         const points = isInt ? series.map((point) => ({ ...point, v: point.v * 4 })) : series;
         const got = played(
@@ -150,8 +150,8 @@ describe('for batches', () => {
     );
   });
 
-  test.each(percents)('percentile %d', (percent) => {
-    fc.assert(
+  test.each(percents)('percentile %d', async (percent) => {
+    await fc.assert(
       fc.property(randomSeries(), size, (points, count) => {
         const got = played(
           points,
@@ -170,8 +170,8 @@ describe('for batches', () => {
     );
   });
 
-  test('mode', () => {
-    fc.assert(
+  test('mode', async () => {
+    await fc.assert(
       fc.property(randomSeries(), size, (points, count) => {
         const few = points.map((point) => ({ ...point, v: Math.round(point.v / 5) }));
         const got = played(few, `|window().periodCount(${count}).everyCount(${count})|mode('v')`, false);
@@ -186,8 +186,8 @@ describe('for batches', () => {
     );
   });
 
-  test.each(Object.entries(transformations))('%s', (call, way) => {
-    fc.assert(
+  test.each(Object.entries(transformations))('%s', async (call, way) => {
+    await fc.assert(
       fc.property(randomSeries(), size, (points, count) => {
         const got = played(points, `|window().periodCount(${count}).everyCount(${count})|${call}`, false);
         const wanted = batchesOf(points, count).map(([, batch]) => way(batch).map(({ time, value }) => [time, value]));
@@ -201,8 +201,8 @@ describe('for batches', () => {
 });
 
 describe('for streams', () => {
-  test.each(Object.entries(transformations))('%s', (call, way) => {
-    fc.assert(
+  test.each(Object.entries(transformations))('%s', async (call, way) => {
+    await fc.assert(
       fc.property(randomSeries(), (points) => {
         const got = played(points, `|${call}`, false).flat();
         for (const host of ['a', 'b', '']) {
@@ -216,8 +216,8 @@ describe('for streams', () => {
 
   test.each(["count('v')", "sum('v')", "mean('v')", "max('v')", "median('v')", "stddev('v')"])(
     '%s for each time',
-    (call) => {
-      fc.assert(
+    async (call) => {
+      await fc.assert(
         fc.property(randomSeries(), (points) => {
           const got = played(points, `|${call}`, false).flat();
           for (const host of ['a', 'b', '']) {
@@ -256,8 +256,8 @@ test('unusable points in a stream cause errors when they arrive, not when the ne
 });
 
 describe('holtWinters', () => {
-  test('continues a constant at the requested interval', () => {
-    fc.assert(
+  test('continues a constant at the requested interval', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 50 }),
         fc.integer({ min: 4, max: 12 }),

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { GroupQueue } from './group-queue.ts';
 
-test('it holds what a list would hold', () => {
+test('it holds what a list would hold', async () => {
   const action = fc.tuple(fc.constantFrom('push', 'push', 'push', 'shift', 'delete'), fc.nat(40));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { minLength: 300, maxLength: 600 }), (actions) => {
       const queue = new GroupQueue<{ group: number; index: number }>();
       let list: { group: number; index: number }[] = [];

@@ -2,7 +2,7 @@
  * Checks the `join` node against a naive implementation, using random series. For each timestamp, the naive version
  * joins the first point from each input (a "side" of the join), then the second point from each, and so on.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lineOf, postedRows, randomSeries } from '../../testing/random-series.ts';
 import type { SeriesPoint } from '../../testing/random-series.ts';
@@ -98,8 +98,8 @@ function write(script: RunningScript, sent: readonly Sent[], atOnce: number): vo
 }
 
 describe('for streams', () => {
-  test.each([2, 3])('%d sides', (sides) => {
-    fc.assert(
+  test.each([2, 3])('%d sides', async (sides) => {
+    await fc.assert(
       fc.property(
         sentTo(sides),
         tolerance,
@@ -117,9 +117,9 @@ describe('for streams', () => {
     );
   });
 
-  test('on: joins each point from the more finely grouped side with the point for the same host and time', () => {
+  test('on: joins each point from the more finely grouped side with the point for the same host and time', async () => {
     const distinct = randomSeries(25, fc.constantFrom(1000, 2000, 5000));
-    fc.assert(
+    await fc.assert(
       fc.property(
         distinct,
         distinct,
@@ -163,8 +163,8 @@ function batches(points: readonly Sent[], size: number): Sent[][] {
 }
 
 describe('for batches', () => {
-  test('batches with the same end time are joined point by point', () => {
-    fc.assert(
+  test('batches with the same end time are joined point by point', async () => {
+    await fc.assert(
       fc.property(sentTo(2), fc.integer({ min: 1, max: 4 }), tolerance, fill, (sent, size, toleranceMs, filled) => {
         const window = `|window().periodCount(${size}).everyCount(${size})`;
         const script = new RunningScript(scriptOf(2, "'host'", window, propertiesOf(toleranceMs, filled)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { FrameReader } from './frame-reader.ts';
 import { UdfConversation } from './conversation.ts';
@@ -178,8 +178,8 @@ describe('the conversation', () => {
     ]);
   });
 
-  test('no input makes it throw, and it fails at most once', () => {
-    fc.assert(
+  test('no input makes it throw, and it fails at most once', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 64 })), (chunks) => {
         const talk = new Talk().init().hear(initialized, ...chunks);
         talk.conversation.ended(null);

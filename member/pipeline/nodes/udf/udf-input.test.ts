@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PartBatch } from '../../engine/batch.ts';
 import { GroupTable } from '../../engine/groups.ts';
@@ -54,8 +54,8 @@ const part = fc.record({
   room: fc.integer({ min: 0, max: 3 }),
 });
 
-test('everything that waits is sent once and in order, and the count of waiting items is correct', () => {
-  fc.assert(
+test('everything that waits is sent once and in order, and the count of waiting items is correct', async () => {
+  await fc.assert(
     fc.property(fc.array(part, { minLength: 1, maxLength: 8 }), (parts) => {
       const pipe = new Pipe();
       const input = new UdfInput(groups, () => expect.unreachable('nothing is refused'));

@@ -1,5 +1,5 @@
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { present } from '../../../base/errors/assert.ts';
 import { decodeBase64, encodeBase64 } from '../../../base/bytes/base64.ts';
@@ -71,8 +71,8 @@ function expectPoint(bytes: Uint8Array, expected: FunctionPoint): void {
 }
 
 describe('the wire format', () => {
-  test('other code reads a point as it was written', () => {
-    fc.assert(
+  test('other code reads a point as it was written', async () => {
+    await fc.assert(
       fc.property(point, (made) => {
         const groups = new GroupTable();
         const writer = new BinaryWriter();
@@ -83,8 +83,8 @@ describe('the wire format', () => {
     );
   });
 
-  test('reads a point that other code has written', () => {
-    fc.assert(
+  test('reads a point that other code has written', async () => {
+    await fc.assert(
       fc.property(point, (made) => {
         const groups = new GroupTable();
         const blocks: Rows[] = [];
@@ -101,9 +101,9 @@ describe('the wire format', () => {
     );
   });
 
-  test('messages are the same, however the bytes are split', () => {
+  test('messages are the same, however the bytes are split', async () => {
     const messages = fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(messages, fc.array(fc.integer({ min: 1, max: 200 }), { minLength: 1 }), (made, sizes) => {
         const writer = new BinaryWriter();
         for (const message of made) writer.bytes(message);
@@ -141,8 +141,8 @@ describe('the wire format', () => {
     expect(writer.finish()).toHaveLength(0);
   });
 
-  test("base64 can be decoded again, and is the same as Node's", () => {
-    fc.assert(
+  test("base64 can be decoded again, and is the same as Node's", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(encodeBase64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
         expect(decodeBase64(encodeBase64(bytes))).toEqual(bytes);

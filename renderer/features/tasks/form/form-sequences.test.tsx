@@ -1,6 +1,6 @@
 /** Edits, saves and reopens a rule at random. Only what the fields show counts, so that nothing hides what a script forgets. */
 import { cleanup, fireEvent, render } from '@testing-library/react';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { useState } from 'react';
 import { expect, test } from 'vitest';
 import { preview } from '../../../../electron/authoring/preview/preview.ts';
@@ -69,7 +69,7 @@ const steps = fc.oneof(
 );
 const fresh = { ...withField(freshRule, 'v'), measurement: 'm', topic: 't', isPercent: false };
 
-test('a saved rule does what its fields have shown, and shows the same when it is opened again', () => {
+test('a saved rule does what its fields have shown, and shows the same when it is opened again', async () => {
   const play = (sequence) => {
     let form = open(fresh);
 
@@ -86,7 +86,7 @@ test('a saved rule does what its fields have shown, and shows the same when it i
 
   play([['Is', 'above'], ['Critical at', '900'], ['save'], ['Warning at', '600']]);
   play([['Is', 'not arriving']]);
-  fc.assert(fc.property(fc.array(steps, { minLength: 4, maxLength: 10 }), play), { numRuns: 25 });
+  await fc.assert(fc.property(fc.array(steps, { minLength: 4, maxLength: 10 }), play), { numRuns: 25 });
 });
 
 function saveAndReopen({ rule, shown }) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileTemplate, renderTemplate } from '../../../../template/template.ts';
 import { goStruct, stringMap } from '../../../../template/value.ts';
@@ -6,7 +6,7 @@ import { compilePlainId } from './plain-id.ts';
 
 const compile = (text) => compileTemplate(text, { name: 'id', html: false }).value;
 
-test('renders what the template renders', () => {
+test('renders what the template renders', async () => {
   const part = fc.constantFrom(
     ':',
     ' a ',
@@ -19,7 +19,7 @@ test('renders what the template renders', () => {
   );
   const tags = fc.dictionary(fc.constantFrom('host', 'dc', 'other'), fc.string());
 
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part, { minLength: 1 }), tags, fc.string(), (parts, Tags, id) => {
       const template = compile(parts.join(''));
       const info = { Name: 'cpu', TaskName: 'task', Group: id || 'nil', Tags: stringMap(Tags) };
