@@ -22,7 +22,7 @@ import { runTestsIn } from '../electron/authoring/io/script-tests/test-folder.ts
 import { savedForms } from '../member/io/testing/saved-forms.ts';
 import { readUserFile, writeUserFile } from '../member/services/users/user-file.ts';
 import { readScriptTest } from '../electron/authoring/script-tests/script-test.ts';
-import { openFilm } from '../renderer/state/film-file.ts';
+import { openFilm } from '../renderer/state/replay/film-file.ts';
 
 const released = join(import.meta.dirname, 'testdata');
 let home = '';

@@ -22,7 +22,7 @@ import { readPast } from '../electron/lab/storage/past.ts';
 import { readProject } from '../electron/authoring/io/project/read-project.ts';
 import { formatVersions } from '../member/base/files/format-version.ts';
 import type { Result } from '../member/base/errors/result.ts';
-import { openFilm, savedFilm } from '../renderer/state/film-file.ts';
+import { openFilm, savedFilm } from '../renderer/state/replay/film-file.ts';
 
 const commits = [
   'c5d082bb',

@@ -1,5 +1,5 @@
 /** The metrics for Prometheus, from the member's table of them. */
-import { labelsByStatistic, metrics } from '../../member/io/statistics/prometheus-metrics.ts';
+import { labelsByStatistic, metrics } from '../../member/io/metrics/prometheus-metrics.ts';
 import { code, prose, table } from './markdown.ts';
 
 export function metricsText(): string {

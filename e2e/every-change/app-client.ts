@@ -11,7 +11,7 @@ import type { RuleCluster } from '../../electron/deploy/rules/rule-run.ts';
 import { firingKey } from '../../member/api/firing-account.ts';
 import { listHandlers } from '../../member/api/routes/topics.ts';
 import { taskOfTopic } from '../../member/base/rules/script-topic.ts';
-import { judgeEdit } from '../../renderer/features/tasks/life/left-behind.ts';
+import { judgeEdit } from '../../renderer/features/tasks/change-rule/left-behind.ts';
 import type { Client, Order } from './clients.ts';
 import { ruleHandlerOf, taskOf } from './rules.ts';
 import type { Site } from './site.ts';

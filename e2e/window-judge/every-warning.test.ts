@@ -8,8 +8,8 @@ import { warning } from '../../member/health/warnings/warning.ts';
 import { warningCodes, warningKinds } from '../../member/health/warnings/warnings.ts';
 import { OpenProblems } from '../../member/daemon/open-problems.ts';
 import { problemsOf } from '../../member/daemon/problems.ts';
-import { metricsPieces } from '../../member/io/statistics/prometheus-metrics.ts';
-import { warningStatistics } from '../../member/io/statistics/statistics.ts';
+import { metricsPieces } from '../../member/io/metrics/prometheus-metrics.ts';
+import { warningStatistics } from '../../member/io/metrics/statistics.ts';
 import { withoutSecrets } from '../../member/services/users/without-secrets.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 

@@ -24,7 +24,7 @@ import { LabConfig } from './lab-config.ts';
 import type { LabCore } from './lab-core.ts';
 import { LabActivity } from './lab-activity.ts';
 import { LabMembers } from './lab-members.ts';
-import { LabStir } from './stir/lab-stir.ts';
+import { LabStir } from './chaos-test/lab-stir.ts';
 import { LabProject } from './project/lab-project.ts';
 
 const portRetries = 3;

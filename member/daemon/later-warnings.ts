@@ -4,7 +4,7 @@
  * repeat of the alert that is already open. The numbers are a fixed set and all are always reported, so their alerts
  * also end after a restart.
  */
-import type { Statistic } from '../io/statistics/statistics.ts';
+import type { Statistic } from '../io/metrics/statistics.ts';
 
 const firstNumber = 2;
 const lastNumber = 9;

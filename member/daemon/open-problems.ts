@@ -5,7 +5,7 @@
 import { crc32 } from 'node:zlib';
 import { grouped } from '../base/values/grouped.ts';
 import { codeOfSentence } from '../health/warnings/older-warnings.ts';
-import type { Statistic } from '../io/statistics/statistics.ts';
+import type { Statistic } from '../io/metrics/statistics.ts';
 import { isSameOutage, lacksEvidence, type Evidence } from './problem-evidence.ts';
 import type { Problem } from './problems.ts';
 

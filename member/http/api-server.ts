@@ -28,7 +28,7 @@ import { ownerChallenge, ownerRefusal, type OwnerGate } from './owner-gate.ts';
 import type { OnCallPage } from './page/page.ts';
 import { parseQuery, withoutPassword } from '../io/network/query.ts';
 import { writePaths } from '../io/network/write-target.ts';
-import type { Statistic } from '../io/statistics/statistics.ts';
+import type { Statistic } from '../io/metrics/statistics.ts';
 import { BodyError, readBody } from './read-body.ts';
 import { RefusedWriters } from './refused-writers.ts';
 import { isRecorded, RequestRecord } from './request-record.ts';

@@ -5,7 +5,7 @@
 import { fewNames } from '../base/text/few-names.ts';
 import { finding, type Warning } from '../health/warnings/warning.ts';
 import type { Logger } from '../io/log/log.ts';
-import type { Statistic } from '../io/statistics/statistics.ts';
+import type { Statistic } from '../io/metrics/statistics.ts';
 import type { Refusal } from '../services/users/permissions.ts';
 
 const recentMs = 300_000;

@@ -7,7 +7,7 @@ import { filmLine } from '../../electron/contract/film.ts';
 import { present } from '../../member/base/errors/assert.ts';
 import { renderLab, type RenderedLab } from '../testing/render-lab.tsx';
 import { session } from '../shared/app/session.ts';
-import { FilmReader } from '../state/film-file.ts';
+import { FilmReader } from '../state/replay/film-file.ts';
 import { followPlaces } from './open-place.ts';
 
 let actions: readonly DesktopAction[] = [];

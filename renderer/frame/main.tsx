@@ -6,7 +6,7 @@ import { createRoot } from 'react-dom/client';
 import { present } from '../../member/base/errors/assert.ts';
 import { openBridge } from '../bridge/open-bridge.ts';
 import { ClusterTabs } from '../shared/app/cluster-tabs.ts';
-import { notesKey } from '../shared/player/notes-button.tsx';
+import { notesKey } from '../shared/lesson-player/notes-button.tsx';
 import { wallNow } from '../ui/clock.ts';
 import { App } from './app.tsx';
 import { followBrowserHistory, shownBefore } from './browser-history.ts';

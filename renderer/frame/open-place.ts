@@ -4,7 +4,7 @@ import type { Place } from '../../electron/contract/app-link.ts';
 import type { Desktop } from '../../electron/contract/desktop.ts';
 import type { ClusterTabs } from '../shared/app/cluster-tabs.ts';
 import { goTo, isScreen, openAlert, openDetails } from '../shared/app/session.ts';
-import { showMoment } from '../shared/playback/show-moment.ts';
+import { showMoment } from '../shared/past-view/show-moment.ts';
 import { showNote } from '../ui/toasts.tsx';
 
 /**

@@ -5,8 +5,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { LabBridge } from '../../electron/contract/bridge.ts';
 import type { ObservationNotice, StateNotice } from '../../electron/contract/notices.ts';
-import { Replay } from './replay.ts';
-import type { Film } from './film.ts';
+import { Replay } from './replay/replay.ts';
+import type { Film } from './replay/film.ts';
 import { emptyWorld, takeLoss, takeObservations, takePast, takeStateNotice, type World } from './world.ts';
 
 type WorldStore = StoreApi<World>;

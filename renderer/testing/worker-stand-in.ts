@@ -1,5 +1,5 @@
 /** Replaces the worker that runs scripts, because jsdom has no workers. The scripts run in the page instead. */
-import { runInWorker, type WorkerInput } from '../shared/try/run-try.ts';
+import { runInWorker, type WorkerInput } from '../shared/try-script/run-try.ts';
 
 export class WorkerStandIn {
   onmessage: ((event: { readonly data: unknown }) => void) | null = null;

@@ -13,9 +13,9 @@ import {
 } from '../../../member/base/rules/rule-view.ts';
 import { lambdasOf, partsOf } from '../../../member/pipeline/graph/node-lambdas.ts';
 import { expressionText } from '../../../member/pipeline/nodes/alert/definition/terms.ts';
-import { pathTo } from '../drill/alert-path.ts';
-import type { Tags } from '../drill/real-series.ts';
-import { tickSeconds } from '../drill/timing.ts';
+import { pathTo } from '../alert-drill/alert-path.ts';
+import type { Tags } from '../alert-drill/real-series.ts';
+import { tickSeconds } from '../alert-drill/timing.ts';
 import { curveOf, type GroupReadings, type Reading } from './readings.ts';
 import type { Charted } from './rule-reading.ts';
 import { changedSpells, type AlertSpells } from './spells.ts';

@@ -14,7 +14,7 @@ import type { AlertNode } from '../../../member/pipeline/nodes/alert/alert.ts';
 import { AlertTemplates } from '../../../member/pipeline/nodes/alert/definition/templates.ts';
 import { toLambda, type Term } from '../../../member/pipeline/nodes/alert/definition/terms.ts';
 import { FromNode } from '../../../member/pipeline/nodes/from.ts';
-import type { Tags } from '../drill/real-series.ts';
+import type { Tags } from '../alert-drill/real-series.ts';
 import type { Observer } from '../preview/world.ts';
 import type { Charted } from './rule-reading.ts';
 

@@ -16,10 +16,10 @@ import { StatsNode } from '../../../member/pipeline/nodes/stats.ts';
 import { WhereNode } from '../../../member/pipeline/nodes/where.ts';
 import { WindowNode } from '../../../member/pipeline/nodes/window.ts';
 import { formatDuration } from '../../../member/tick/text/duration.ts';
-import { groupingTags } from '../drill/alert-facts.ts';
-import { callsAny, pathTo } from '../drill/alert-path.ts';
-import type { Tags } from '../drill/real-series.ts';
-import { nodeDelaySeconds, phaseSeconds } from '../drill/timing.ts';
+import { groupingTags } from '../alert-drill/alert-facts.ts';
+import { callsAny, pathTo } from '../alert-drill/alert-path.ts';
+import type { Tags } from '../alert-drill/real-series.ts';
+import { nodeDelaySeconds, phaseSeconds } from '../alert-drill/timing.ts';
 
 /** One value that an alert node tests. */
 export interface Charted {

@@ -18,8 +18,8 @@ import type { PipelineDefinition } from '../../../member/pipeline/definition.ts'
 import type { Dbrp } from '../../../member/pipeline/task-types.ts';
 import { AlertNode } from '../../../member/pipeline/nodes/alert/alert.ts';
 import { jsonVars } from '../../../member/tasks/json-vars.ts';
-import { pathTo } from '../drill/alert-path.ts';
-import type { Tags } from '../drill/real-series.ts';
+import { pathTo } from '../alert-drill/alert-path.ts';
+import type { Tags } from '../alert-drill/real-series.ts';
 import { failingNode } from '../preview/failing-node.ts';
 import type { PreviewAlert, PreviewNode } from '../preview/outcome.ts';
 import type { Observer } from '../preview/world.ts';

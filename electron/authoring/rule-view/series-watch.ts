@@ -11,7 +11,7 @@ import { FromNode } from '../../../member/pipeline/nodes/from.ts';
 import { GroupByNode } from '../../../member/pipeline/nodes/group-by.ts';
 import { QueryNode } from '../../../member/pipeline/nodes/query/query.ts';
 import { WhereNode } from '../../../member/pipeline/nodes/where.ts';
-import { seriesText, type Tags } from '../drill/real-series.ts';
+import { seriesText, type Tags } from '../alert-drill/real-series.ts';
 import type { Observer } from '../preview/world.ts';
 import { timeOf, wallMsOf } from './readings.ts';
 

@@ -2,7 +2,7 @@
 import { levelRank } from '../../../member/alerts/model/level.ts';
 import type { ChangedSpell, Spell, Trace } from '../../../member/base/rules/rule-view.ts';
 import { grouped } from '../../../member/base/values/grouped.ts';
-import type { Tags } from '../drill/real-series.ts';
+import type { Tags } from '../alert-drill/real-series.ts';
 import type { PreviewAlert } from '../preview/outcome.ts';
 
 export interface AlertSpells {

@@ -16,7 +16,7 @@ import { WhereNode } from '../../../member/pipeline/nodes/where.ts';
 import { WindowNode } from '../../../member/pipeline/nodes/window.ts';
 import type { LambdaNode } from '../../../member/tick/syntax/node.ts';
 import { formatDuration } from '../../../member/tick/text/duration.ts';
-import { countFlow } from '../drill/alert-path.ts';
+import { countFlow } from '../alert-drill/alert-path.ts';
 import type { PreviewNode } from '../preview/outcome.ts';
 import { msOf } from './spells.ts';
 import type { NodeTraffic } from './traffic.ts';

@@ -4,7 +4,7 @@ import { grouped } from '../../../member/base/values/grouped.ts';
 import type { RunningReplay, Trace, TracedAlert } from '../../../member/base/rules/rule-view.ts';
 import type { PipelineDefinition } from '../../../member/pipeline/definition.ts';
 import type { AlertNode } from '../../../member/pipeline/nodes/alert/alert.ts';
-import type { Tags } from '../drill/real-series.ts';
+import type { Tags } from '../alert-drill/real-series.ts';
 import type { PreviewAlert } from '../preview/outcome.ts';
 import type { GroupReadings } from './readings.ts';
 import { leadInMs, startBoundOf, type Charted } from './rule-reading.ts';

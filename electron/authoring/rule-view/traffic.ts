@@ -4,7 +4,7 @@ import type { ViewPoint } from '../../../member/base/rules/rule-view.ts';
 import type { Batch } from '../../../member/pipeline/engine/batch.ts';
 import type { MachineContext } from '../../../member/pipeline/engine/machine.ts';
 import { isPresent, type Rows } from '../../../member/pipeline/engine/rows.ts';
-import type { Tags } from '../drill/real-series.ts';
+import type { Tags } from '../alert-drill/real-series.ts';
 import type { Observer } from '../preview/world.ts';
 import { timeOf } from './readings.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { StampedObservation } from '../../../member/base/cores/observation.ts';
-import { Film } from '../../../renderer/state/film.ts';
+import { Film } from '../../../renderer/state/replay/film.ts';
 import { StateStore } from '../../watch/state-store.ts';
 import type { HostState } from '../../contract/state.ts';
 import { aHost, aLab, aMember, anAlert, aStep, aView, memberName } from '../../contract/testing/states.ts';

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { labelsByStatistic, metrics as declaredMetrics } from '../../io/statistics/prometheus-metrics.ts';
+import { labelsByStatistic, metrics as declaredMetrics } from '../../io/metrics/prometheus-metrics.ts';
 import { until } from '../../io/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
 

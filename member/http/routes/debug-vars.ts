@@ -4,7 +4,7 @@ import type { Sent, SentFields } from '../../api/routes/route.ts';
 import type { debugVars } from '../../api/routes/server.ts';
 import { formatGoDuration } from '../../base/time/duration.ts';
 import { compactJson, type GoJson } from '../../io/documents/go-json.ts';
-import type { MemberFigures, Statistic } from '../../io/statistics/statistics.ts';
+import type { MemberFigures, Statistic } from '../../io/metrics/statistics.ts';
 import type { Route } from '../router.ts';
 
 export interface DebugVarsApi {

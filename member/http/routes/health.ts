@@ -2,8 +2,8 @@
 import { version } from '../../base/commands/version.ts';
 import { json } from '../exchange.ts';
 import type { Route } from '../router.ts';
-import { metricsPieces } from '../../io/statistics/prometheus-metrics.ts';
-import type { Statistic } from '../../io/statistics/statistics.ts';
+import { metricsPieces } from '../../io/metrics/prometheus-metrics.ts';
+import type { Statistic } from '../../io/metrics/statistics.ts';
 import { hiddenText } from '../../api/hidden.ts';
 
 export interface HealthApi {

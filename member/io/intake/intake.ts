@@ -15,7 +15,7 @@ import { noPoints } from '../../influx/line-protocol/bad-lines.ts';
 import { defaultPolicy, inDefaultPolicy } from '../../pipeline/default-policy.ts';
 import type { Bookmark } from '../../pipeline/engine/slices.ts';
 import { backlogLimit, type TaskRunner } from '../../tasks/task-runner.ts';
-import type { Statistic } from '../statistics/statistics.ts';
+import type { Statistic } from '../metrics/statistics.ts';
 import { FuturePoints } from './future-points.ts';
 import { UnreadPoints } from './unread-points.ts';
 

@@ -3,7 +3,7 @@
  * every time, in monotonic milliseconds.
  */
 import { warning, type Warning } from '../../health/warnings/warning.ts';
-import type { Statistic } from '../statistics/statistics.ts';
+import type { Statistic } from '../metrics/statistics.ts';
 
 /** Telegraf gives up on a write after this long, and sends it again later. */
 const lateMs = 5_000;

@@ -2,7 +2,7 @@
 import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { policiesFedBy } from '../../pipeline/default-policy.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
-import type { Statistic } from '../statistics/statistics.ts';
+import type { Statistic } from '../metrics/statistics.ts';
 
 /** A warning ends this long after the last such point. */
 const recentMs = 300_000;

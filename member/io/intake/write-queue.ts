@@ -19,7 +19,7 @@ import {
   type NewLines,
   type SentWrite,
 } from '../../influx/line-protocol/resent-lines.ts';
-import type { Statistic } from '../statistics/statistics.ts';
+import type { Statistic } from '../metrics/statistics.ts';
 import { sliceMs, type Intake } from './intake.ts';
 import { Overload, type WaitingWrite } from './overload.ts';
 

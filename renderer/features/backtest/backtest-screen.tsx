@@ -15,9 +15,9 @@ import {
 import { addressWithLogin, useClusterInflux } from '../../shared/backtest/cluster-influx.ts';
 import { useInfluxChoice } from '../../shared/backtest/influx-choice.tsx';
 import { idOfFile } from '../../shared/project/use-project.ts';
-import { TroubleLine } from '../../shared/screen/list-parts.tsx';
-import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
-import { StartInflux } from '../../shared/try/start-influx.tsx';
+import { TroubleLine } from '../../shared/screen-parts/list-parts.tsx';
+import { ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
+import { StartInflux } from '../../shared/try-script/start-influx.tsx';
 import { Button } from '../../ui/button.tsx';
 import { OfferCommand } from '../../ui/command-offer.tsx';
 import { EmptyPanel, Foot, LoadingPanel } from '../../ui/panels.tsx';

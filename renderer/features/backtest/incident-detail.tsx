@@ -11,7 +11,7 @@ import { chartThresholds, lineOf } from '../../shared/rule-view/chart-parts.ts';
 import { TimeChart, type ChartFrame, type ChartLane } from '../../shared/chart/time-chart.tsx';
 import { troubleHeadline } from '../../shared/rule-view/view-parts.tsx';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
-import { SaveTestDialog } from '../../shared/try/save-test-dialog.tsx';
+import { SaveTestDialog } from '../../shared/try-script/save-test-dialog.tsx';
 import { hourMinute } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { dayText } from './backtest-words.ts';

@@ -9,8 +9,8 @@ import { useLab } from '../../shared/app/lab-context.tsx';
 import type { BacktestRun } from '../../shared/backtest/backtest-run.ts';
 import { useRuleView, type ViewState } from '../../shared/rule-view/use-view.ts';
 import { placesOf } from '../../shared/tasks/script-sources.ts';
-import type { SaveTestDialog } from '../../shared/try/save-test-dialog.tsx';
-import { startSeeing } from '../../shared/try/try-script.ts';
+import type { SaveTestDialog } from '../../shared/try-script/save-test-dialog.tsx';
+import { startSeeing } from '../../shared/try-script/try-script.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { useStable } from '../../ui/use-stable.ts';
 

@@ -8,7 +8,7 @@ import { configFile, useConfigs, type Configs } from './use-configs.ts';
 import { useDraft } from '../../shared/app/drafts.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useMemberNames } from '../../shared/app/lab-context.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { Fact, ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { setInspector, useInspectorOpen } from '../../shared/app/use-inspector.ts';
 import { inWords } from '../../state/selectors/words.ts';

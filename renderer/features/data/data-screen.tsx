@@ -5,7 +5,7 @@ import { writeExamples } from '../../../electron/contract/write-examples.ts';
 import { useCanChange, useHost, useLab } from '../../shared/app/lab-context.tsx';
 import { goTo } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
-import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';

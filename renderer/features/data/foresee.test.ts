@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runTry } from '../../shared/try/run-try.ts';
+import { runTry } from '../../shared/try-script/run-try.ts';
 import { checkLines } from './check-lines.ts';
 import { foresee, type Question, type Task } from './foresee.ts';
 

@@ -14,7 +14,7 @@ import { readChosenFile } from '../../shared/files/chosen-file.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { hasMod, keyText } from '../../shared/app/keys.ts';
 import { useCanChange, useHost, useIsLost, useLab } from '../../shared/app/lab-context.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { Fact, ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { apiUrl } from '../../state/selectors/commands.ts';
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

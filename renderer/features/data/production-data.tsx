@@ -3,7 +3,7 @@ import { BellOff, BellRing, Radio } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { costText } from '../../../electron/contract/following.ts';
 import { useCanChange, useHost, useLab } from '../../shared/app/lab-context.tsx';
-import { useTaskIncidents } from '../../shared/rules/use-task-incidents.ts';
+import { useTaskIncidents } from '../../shared/make-it-fire/use-task-incidents.ts';
 import { hourMinute } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { SelectField } from '../../ui/fields.tsx';

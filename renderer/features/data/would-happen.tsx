@@ -5,7 +5,7 @@ import { useFiring } from '../../shared/alerts/use-firing.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
 import { useQuestion } from '../../shared/query/use-question.ts';
-import { tryScript } from '../../shared/try/try-script.ts';
+import { tryScript } from '../../shared/try-script/try-script.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import type { CheckedLine } from './check-lines.ts';

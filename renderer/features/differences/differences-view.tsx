@@ -13,9 +13,9 @@ import {
   ReviewColumns,
   useWhyNoChange,
   type ChangeRow,
-} from '../../shared/review/change-list.tsx';
+} from '../../shared/change-review/change-list.tsx';
 import type { Comparison } from '../../../electron/contract/configuration.ts';
-import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { useReportedDifference } from '../../shared/verdict/known-differences.ts';
 import { memberOf } from '../../state/selectors/names.ts';
 import { counted } from '../../state/selectors/words.ts';

@@ -13,7 +13,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { GhostMap } from './ghost-map.tsx';
 import { StepLog } from './step-log.tsx';
 import { Overlays } from '../../ui/overlays.tsx';
-import { SlowStart } from '../../shared/screen/slow-start.tsx';
+import { SlowStart } from '../../shared/screen-parts/slow-start.tsx';
 
 export function StartingScreen(): ReactElement {
   const { isNarrow, isSlim, isLow } = useFrame();

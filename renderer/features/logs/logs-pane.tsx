@@ -15,7 +15,7 @@ import {
 } from '../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../shared/app/session.ts';
 import { Time } from '../../shared/text/time.tsx';
-import { countUntil } from '../../state/film.ts';
+import { countUntil } from '../../state/replay/film.ts';
 import { clock, figure, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { RoundFigure } from '../../ui/chip.tsx';

@@ -5,7 +5,7 @@ import type { RolloutState } from '../../../electron/contract/connections.ts';
 import type { RequestInput } from '../../../electron/contract/requests.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost, useLab } from '../../shared/app/lab-context.tsx';
-import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { openLog } from '../../shared/app/session.ts';
 import { clock, counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

@@ -10,11 +10,11 @@ import {
   kindGroups,
   ReviewColumns,
   useWhyNoChange,
-} from '../../shared/review/change-list.tsx';
+} from '../../shared/change-review/change-list.tsx';
 import { useTaskSharing } from '../../shared/tasks/task-sharing.ts';
 import { useCanChange, useHost } from '../../shared/app/lab-context.tsx';
 import { Comparing } from '../../shared/connections/comparing.tsx';
-import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { counted } from '../../state/selectors/words.ts';
 import { Button, LinkButton } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

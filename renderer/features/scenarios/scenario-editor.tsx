@@ -10,7 +10,7 @@ import { useActions } from '../../shared/app/use-actions.tsx';
 import { download } from '../../shared/files/download.ts';
 import { hostCall } from '../../shared/query/question.ts';
 import { useQuestion } from '../../shared/query/use-question.ts';
-import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
 import { CodeEditor } from '../../ui/editor/code-editor.tsx';

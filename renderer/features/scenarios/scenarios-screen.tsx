@@ -18,7 +18,7 @@ import type { ScenarioResult, ScenarioSummary } from '../../../electron/contract
 import { useHost, useLab } from '../../shared/app/lab-context.tsx';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { openScenarioFile } from '../../shared/files/open-file.ts';
-import { ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { session } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
 import { scenarioCommand } from '../../state/selectors/commands.ts';

@@ -17,7 +17,7 @@ import { useTabs, useTabsState } from '../../shared/app/cluster-tabs.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { SafetyChips } from '../../shared/connections/safety-chips.tsx';
 import { useHost, useIsLab } from '../../shared/app/lab-context.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { Fact, ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import {
   connectTo,
   goHome,

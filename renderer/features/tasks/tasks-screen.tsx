@@ -10,8 +10,8 @@ import { useCanChange, useHasOriginalApi, useIsLab, useMemberNames } from '../..
 import { goTo, openScripts, session, templateKey, useSession } from '../../shared/app/session.ts';
 import { chooseFolder, useProject } from '../../shared/project/use-project.ts';
 import { discardNewTask, openNewRule, useIsNewRuleOpen, useNewTask } from '../../shared/rules/new-task.ts';
-import { greyWhenStale, ReadAge } from '../../shared/screen/list-parts.tsx';
-import { Fact, ScreenHeader } from '../../shared/screen/screen-header.tsx';
+import { greyWhenStale, ReadAge } from '../../shared/screen-parts/list-parts.tsx';
+import { Fact, ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
 import { counted, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

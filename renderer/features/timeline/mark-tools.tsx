@@ -4,7 +4,7 @@ import { useState, type FormEvent, type ReactElement } from 'react';
 import { filmMs } from '../../../electron/contract/film.ts';
 import { markCommand, markNameLength } from '../../../electron/contract/marks.ts';
 import { useLab, useWorldNow } from '../../shared/app/lab-context.tsx';
-import { usePresent } from '../../shared/playback/use-present.ts';
+import { usePresent } from '../../shared/past-view/use-present.ts';
 import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';

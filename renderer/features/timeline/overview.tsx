@@ -5,7 +5,7 @@
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { useLab, useMoment, useWorldNow } from '../../shared/app/lab-context.tsx';
-import { usePresent } from '../../shared/playback/use-present.ts';
+import { usePresent } from '../../shared/past-view/use-present.ts';
 import { filmMs } from '../../../electron/contract/film.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import { hourMinute } from '../../state/selectors/words.ts';

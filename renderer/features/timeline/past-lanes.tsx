@@ -3,7 +3,7 @@ import { useEffect, useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { useLab, useMoment, useWorldNow } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
-import { usePresent } from '../../shared/playback/use-present.ts';
+import { usePresent } from '../../shared/past-view/use-present.ts';
 import { timelineScene, type TimelineFrame } from '../../state/layout/timeline.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { clock, span } from '../../state/selectors/words.ts';

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import type { Replay } from '../../state/replay.ts';
+import type { Replay } from '../../state/replay/replay.ts';
 
 /** Handles keyboard navigation through the film, whichever part of the timeline has focus. */
 export function movePlayhead(replay: Replay, event: KeyboardEvent): void {

@@ -1,8 +1,8 @@
 import { Film, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useIsLab, useIsPast, useLab, useMoment } from '../../shared/app/lab-context.tsx';
-import { useFilmSaver } from '../../shared/playback/save-film.ts';
-import type { Speed } from '../../state/replay.ts';
+import { useFilmSaver } from '../../shared/past-view/save-film.ts';
+import type { Speed } from '../../state/replay/replay.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { Segmented } from '../../ui/segmented.tsx';

@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { useCanChange, useHasOriginalApi, useHost } from '../../shared/app/lab-context.tsx';
 import { openNewHandler, openTask, openTopic } from '../../shared/app/session.ts';
-import { LinkRow, Section } from '../../shared/screen/inspector-parts.tsx';
+import { LinkRow, Section } from '../../shared/screen-parts/inspector-parts.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
 import { stepsInText, topicScene, type Owner } from '../../state/selectors/deliveries.ts';
 import { counted, listed } from '../../state/selectors/words.ts';

@@ -7,7 +7,7 @@ import type { ReactElement } from 'react';
 import { stirMs, verdictText, type StirRun } from '../../../electron/contract/stir.ts';
 import { useHost } from '../../shared/app/lab-context.tsx';
 import { useActions } from '../../shared/app/use-actions.tsx';
-import { useCardPlace } from '../../shared/player/player-card.tsx';
+import { useCardPlace } from '../../shared/lesson-player/player-card.tsx';
 import { age } from '../../state/selectors/words.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -6,7 +6,7 @@ import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHost, useIsLab, useIsPast } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { useActions } from '../../shared/app/use-actions.tsx';
-import { readTasks, useTaskIncidents } from '../../shared/rules/use-task-incidents.ts';
+import { readTasks, useTaskIncidents } from '../../shared/make-it-fire/use-task-incidents.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { Button } from '../../ui/button.tsx';
 import { sampleIncident, tasksOf } from './topic-trigger.ts';

@@ -5,7 +5,7 @@ import type { ClusterTabs } from '../../shared/app/cluster-tabs.ts';
 import { presentHost, type LabHandle } from '../../shared/app/lab-context.tsx';
 import { session, type Selection } from '../../shared/app/session.ts';
 import { actionsOf, type Actions } from '../../shared/app/use-actions.tsx';
-import type { Replay } from '../../state/replay.ts';
+import type { Replay } from '../../state/replay/replay.ts';
 
 export type PaletteGroup =
   | 'Selection'

@@ -5,7 +5,7 @@ import { goTo, session } from '../../shared/app/session.ts';
 import type { Actions } from '../../shared/app/use-actions.tsx';
 import { shippedLesson } from '../../shared/course/course-rows.ts';
 import { startLesson } from '../../shared/course/start-lesson.ts';
-import { showNotes } from '../../shared/player/notes-button.tsx';
+import { showNotes } from '../../shared/lesson-player/notes-button.tsx';
 import { scenarioCommand } from '../../state/selectors/commands.ts';
 import { counted, duration } from '../../state/selectors/words.ts';
 import type { PaletteEntry, PaletteSources } from './palette-entry.ts';

@@ -4,7 +4,7 @@
  */
 import { CircleDot, FileCode2, FolderOpen, Pause, Play, Plus, RotateCw, Trash2, type LucideIcon } from 'lucide-react';
 import { useMemo } from 'react';
-import { useTaskActions, type TaskActions } from '../../features/tasks/life/use-task-actions.ts';
+import { useTaskActions, type TaskActions } from '../../features/tasks/change-rule/use-task-actions.ts';
 import { taskRows, type TaskRow } from '../../features/tasks/task-rows.ts';
 import { useCatalogs } from '../../shared/api/catalog.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';

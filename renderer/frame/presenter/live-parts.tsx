@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { stoppageOf } from '../../../electron/contract/stoppage.ts';
 import { RemedyButton } from '../../shared/alerts/remedy.tsx';
 import { useHost } from '../../shared/app/lab-context.tsx';
-import { useStory } from '../../shared/screen/story-line.tsx';
+import { useStory } from '../../shared/screen-parts/story-line.tsx';
 import { Sentence } from '../../shared/text/sentence.tsx';
 
 /** The headline that says what is happening now. */

@@ -4,8 +4,8 @@
  */
 import { useRef, type CSSProperties, type ReactElement } from 'react';
 import { useHost } from '../../shared/app/lab-context.tsx';
-import { LostBanner } from '../../shared/screen/lost-banner.tsx';
-import { SlowStart } from '../../shared/screen/slow-start.tsx';
+import { LostBanner } from '../../shared/screen-parts/lost-banner.tsx';
+import { SlowStart } from '../../shared/screen-parts/slow-start.tsx';
 import { smallStageBelow } from '../../state/layout/map-places.ts';
 import { Overlays } from '../../ui/overlays.tsx';
 import { Notes } from '../../ui/toasts.tsx';

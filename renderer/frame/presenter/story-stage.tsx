@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import { ChaosCard, useChaosRun } from '../../features/topology/chaos-card.tsx';
 import { RaiseButton } from '../../features/topology/raise-button.tsx';
 import { useSession } from '../../shared/app/session.ts';
-import { RunScenario } from '../../shared/player/run-scenario.tsx';
+import { RunScenario } from '../../shared/lesson-player/run-scenario.tsx';
 import { OwnFaults } from '../../shared/verdict/own-faults.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -4,7 +4,7 @@ import { Fragment, type ReactElement } from 'react';
 import { useEditingWords } from '../../shared/app/editing.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useIsPast, useLab, useMoment, useWorld, useWorldNow } from '../../shared/app/lab-context.tsx';
-import { usePresent } from '../../shared/playback/use-present.ts';
+import { usePresent } from '../../shared/past-view/use-present.ts';
 import { isDisconnected } from '../../state/selectors/remote-story.ts';
 import { age, clock, counted, span, zone } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';

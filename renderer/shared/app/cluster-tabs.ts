@@ -9,13 +9,13 @@ import { useStore } from 'zustand';
 import { linkTo, windowLink, type HostLinks, type LabLink } from '../../../electron/contract/bridge.ts';
 import type { ClusterList } from '../../../electron/contract/state.ts';
 import { assert } from '../../../member/base/errors/assert.ts';
-import { FilmReader, type OpenedFilm } from '../../state/film-file.ts';
+import { FilmReader, type OpenedFilm } from '../../state/replay/film-file.ts';
 import { feedFilm, feedWorld } from '../../state/store.ts';
 import { showNote } from '../../ui/toasts.tsx';
-import { filmBridge, noteFilmRefused } from '../playback/film-tab.ts';
+import { filmBridge, noteFilmRefused } from '../past-view/film-tab.ts';
 import { notePassed } from './course.ts';
 import type { LabHandle } from './lab-context.tsx';
-import { presentOnly } from '../playback/present-only.ts';
+import { presentOnly } from '../past-view/present-only.ts';
 import { forget } from '../query/query-client.ts';
 import { freshTab, goTo, isScreen, session, tabPart, type TabPart } from './session.ts';
 

@@ -8,7 +8,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import { assert } from '../../../member/base/errors/assert.ts';
-import type { Moment } from '../../state/replay.ts';
+import type { Moment } from '../../state/replay/replay.ts';
 import type { Feed } from '../../state/store.ts';
 import type { World } from '../../state/world.ts';
 import { HeldTimeContext } from '../../ui/use-now.ts';

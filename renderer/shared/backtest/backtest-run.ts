@@ -7,7 +7,7 @@ import { errorText } from '../../../member/base/errors/error-text.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import { goTo, session, useSession } from '../app/session.ts';
-import { followCsvBacktest } from '../try/try-script.ts';
+import { followCsvBacktest } from '../try-script/try-script.ts';
 
 export interface InfluxChoice {
   /** Null for the InfluxDB that the cluster uses. */

@@ -1,10 +1,10 @@
 /** Opens the files that the app knows: films, lab profiles and scenarios. A toast says why a file is refused. */
 import { CircleX, Clapperboard } from 'lucide-react';
-import { openFilm } from '../../state/film-file.ts';
+import { openFilm } from '../../state/replay/film-file.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import type { ClusterTabs } from '../app/cluster-tabs.ts';
 import { goTo, session } from '../app/session.ts';
-import { noteFilmRefused } from '../playback/film-tab.ts';
+import { noteFilmRefused } from '../past-view/film-tab.ts';
 import { readChosenFile } from './chosen-file.ts';
 
 /** Opens a saved film in its own tab. This works on any computer and needs no lab. */

@@ -17,7 +17,7 @@ import {
   InfluxFields,
   useInfluxChoice,
 } from '../backtest/influx-choice.tsx';
-import { StartInflux } from '../try/start-influx.tsx';
+import { StartInflux } from '../try-script/start-influx.tsx';
 import { useAccess } from './use-access.ts';
 import type { ViewState } from './use-view.ts';
 import type { ViewTrouble } from './view-trouble.ts';

@@ -1,5 +1,5 @@
 /** A rule as one sentence. Missing parts are shown as blanks. */
-import { isPercentage } from '../../../electron/authoring/drill/real-series.ts';
+import { isPercentage } from '../../../electron/authoring/alert-drill/real-series.ts';
 import type { StoryPart } from '../../state/selectors/story-parts.ts';
 import { listed } from '../../state/selectors/words.ts';
 import {

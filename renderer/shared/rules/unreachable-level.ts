@@ -9,7 +9,7 @@ import {
   type Rule,
   type RuleLevel,
 } from './rule.ts';
-import { isPercentage } from '../../../electron/authoring/drill/real-series.ts';
+import { isPercentage } from '../../../electron/authoring/alert-drill/real-series.ts';
 
 const comparers: Readonly<Record<Comparison, (value: number, limit: number) => boolean>> = {
   '<': (value, limit) => value < limit,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { filmLine } from '../../../electron/contract/film.ts';
 import { aHost, anAlert, agreeingMembers, idOf, memberName } from '../../../electron/contract/testing/states.ts';
-import { Film } from '../film.ts';
+import { Film } from '../replay/film.ts';
 import { journalAround } from './journal.ts';
 
 const host = aHost({

@@ -4,7 +4,7 @@
  */
 import type { ObservationNotice } from '../../../electron/contract/notices.ts';
 import type { ActiveFault, HostState, LabMember } from '../../../electron/contract/state.ts';
-import { countUntil, type Film } from '../film.ts';
+import { countUntil, type Film } from '../replay/film.ts';
 import { faultGroups } from './fault-groups.ts';
 import type { StatusLog } from '../status-log.ts';
 import { nameOf } from './names.ts';

@@ -5,7 +5,7 @@ import { listed } from '../../../../member/base/text/few-names.ts';
 import { utc } from '../../../../member/base/time/time-zone.ts';
 import { MatchOutcome } from '../../../../member/handlers/check/match-outcome.ts';
 import { compileMatch } from '../../../../member/handlers/match.ts';
-import type { Tags } from '../../drill/real-series.ts';
+import type { Tags } from '../../alert-drill/real-series.ts';
 import type { RecentPoints } from './recent-points.ts';
 import { noRecentData } from './trial-results.ts';
 

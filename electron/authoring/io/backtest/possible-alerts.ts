@@ -32,7 +32,7 @@ import type { LambdaNode } from '../../../../member/tick/syntax/node.ts';
 import { parseLambda } from '../../../../member/tick/syntax/parser.ts';
 import { namesIn, passingSeries } from './empty-filter.ts';
 import { plainQueries, tagLambda } from './plain-queries.ts';
-import { seriesText, type Tags } from '../../drill/real-series.ts';
+import { seriesText, type Tags } from '../../alert-drill/real-series.ts';
 import type { RecentPoints } from './recent-points.ts';
 
 /** Stands for a text that only a running task knows. */

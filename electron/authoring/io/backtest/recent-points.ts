@@ -6,7 +6,7 @@ import type { Block } from '../../../../member/influx/block.ts';
 import { PointColumns } from '../../../../member/influx/point-columns.ts';
 import type { Dbrp } from '../../../../member/pipeline/task-types.ts';
 import { wholeQuery, type StoredMeasurement } from '../../backtest/stream-query.ts';
-import { describeSeries, type RealSeries, type Tags } from '../../drill/real-series.ts';
+import { describeSeries, type RealSeries, type Tags } from '../../alert-drill/real-series.ts';
 import { newestPoints } from './data-pieces.ts';
 import type { InfluxReader } from './influx-reader.ts';
 

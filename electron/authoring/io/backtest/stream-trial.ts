@@ -13,7 +13,7 @@ import { failingNode } from '../../preview/failing-node.ts';
 import type { RowsListener, ScriptRun } from '../../backtest/script-run.ts';
 import { namesField, seesEveryPoint, sourcesIn, type StoredMeasurement } from '../../backtest/stream-query.ts';
 import { emptyFilterReason, isOnTags, type FilterInput } from './empty-filter.ts';
-import { seriesText, type RealSeries, type Tags } from '../../drill/real-series.ts';
+import { seriesText, type RealSeries, type Tags } from '../../alert-drill/real-series.ts';
 import type { RecentPoints } from './recent-points.ts';
 import { doubt, noRecentData, note, withRemark, type TriedTask } from './trial-results.ts';
 

@@ -1,7 +1,7 @@
 /** The results that all kinds of trials have. */
 import type { SkippedTrial, TrialFinding, TrialResult } from '../../../../member/api/trial.ts';
 import type { ScriptRun } from '../../backtest/script-run.ts';
-import type { ObservedRun } from '../../drill/alert-facts.ts';
+import type { ObservedRun } from '../../alert-drill/alert-facts.ts';
 
 /** A task's result on real points, and the runs that its drills start from. */
 export interface TriedTask {

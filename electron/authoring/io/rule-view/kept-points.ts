@@ -2,7 +2,7 @@
 import { errorText } from '../../../../member/base/errors/error-text.ts';
 import { isErrorOf } from '../../../../member/base/errors/error-words.ts';
 import type { Block } from '../../../../member/influx/block.ts';
-import { describeSeries } from '../../drill/real-series.ts';
+import { describeSeries } from '../../alert-drill/real-series.ts';
 import { part } from '../../preview/sample.ts';
 import { blockOf, during, type StreamSource, type TimeRange } from '../backtest/data-pieces.ts';
 import type { InfluxReader } from '../backtest/influx-reader.ts';

@@ -5,7 +5,7 @@ import type { Block } from '../../../../member/influx/block.ts';
 import { PointColumns } from '../../../../member/influx/point-columns.ts';
 import type { PreparedScript } from '../../backtest/script-run.ts';
 import { sourcesIn, streamQuery, type Reader } from '../../backtest/stream-query.ts';
-import type { Tags } from '../../drill/real-series.ts';
+import type { Tags } from '../../alert-drill/real-series.ts';
 import { isolatingTags, leadInMs, sliceOffsetsMs } from '../../rule-view/rule-reading.ts';
 import type { KnownNames } from '../../rule-view/stop.ts';
 import { during, newestPoints, nsOf, streamSources, type StreamSource } from '../backtest/data-pieces.ts';

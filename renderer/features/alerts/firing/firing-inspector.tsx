@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useHost } from '../../../shared/app/lab-context.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { age, counted, dayAndTime, numberOf } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';

@@ -8,7 +8,7 @@ import { LevelCounts } from '../../../shared/alerts/level-counts.tsx';
 import { useReadFirst } from '../../../shared/alerts/use-firing.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useHost } from '../../../shared/app/lab-context.tsx';
-import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
+import { Cell, HeadCell, RowGrid } from '../../../shared/screen-parts/row-grid.tsx';
 import { age, dayAndTime, figure } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';

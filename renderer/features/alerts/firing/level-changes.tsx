@@ -4,7 +4,7 @@ import type { Firing } from '../../../../member/api/firing-account.ts';
 import { firingLists } from '../../../shared/alerts/use-firing.ts';
 import { useLives } from '../../../shared/api/use-source.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { age, dayAndTime, figure } from '../../../state/selectors/words.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { useNow } from '../../../ui/use-now.ts';

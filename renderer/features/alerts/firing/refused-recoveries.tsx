@@ -6,7 +6,7 @@ import { sendRefusedAgain } from '../../../../member/api/routes/alerts.ts';
 import type { ClusterFiring } from '../../../shared/alerts/use-firing.ts';
 import { isCancelled, useMemberApi } from '../../../shared/api/member-api.ts';
 import { useCanChange, useHost } from '../../../shared/app/lab-context.tsx';
-import { TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { TroubleLine } from '../../../shared/screen-parts/list-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { counted } from '../../../state/selectors/words.ts';

@@ -7,7 +7,7 @@ import { lengthText } from '../../../../member/base/time/duration.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useHasOriginalApi, useIsLab, useIsPast } from '../../../shared/app/lab-context.tsx';
 import { openTask } from '../../../shared/app/session.ts';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { recordedChange } from '../../../shared/rule-view/chart-parts.ts';
 import { capital, dayAndTime, zone } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';

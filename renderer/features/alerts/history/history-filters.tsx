@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { historyOutcomes } from '../../../../member/base/alerts/history-words.ts';
-import { Choice } from '../../../shared/screen/list-parts.tsx';
+import { Choice } from '../../../shared/screen-parts/list-parts.tsx';
 import { fieldTime, readFieldTime, zone } from '../../../state/selectors/words.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { control } from '../../../ui/fields.tsx';

@@ -14,8 +14,8 @@ import { useAddress, useHasOriginalApi, useHost, useIsLab, useIsPast } from '../
 import { useSession } from '../../../shared/app/session.ts';
 import { useActions } from '../../../shared/app/use-actions.tsx';
 import { ChooseInflux } from '../../../shared/backtest/influx-choice.tsx';
-import { FilterBar, greyWhenStale, ReadAge, TroubleLine } from '../../../shared/screen/list-parts.tsx';
-import { ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { FilterBar, greyWhenStale, ReadAge, TroubleLine } from '../../../shared/screen-parts/list-parts.tsx';
+import { ScreenHeader } from '../../../shared/screen-parts/screen-header.tsx';
 import { useResolvedTask } from '../../../shared/tasks/rule-names.tsx';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { viewOf } from '../../../state/selectors/sides.ts';

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import type { HistoryPage } from '../../../../member/api/history.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
-import { Choice, TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { Choice, TroubleLine } from '../../../shared/screen-parts/list-parts.tsx';
 import { listed } from '../../../state/selectors/words.ts';
 
 interface OtherClustersProps {

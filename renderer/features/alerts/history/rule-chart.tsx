@@ -4,7 +4,7 @@ import { useMemo, useState, type ReactElement } from 'react';
 import { ruleName } from '../../../../member/api/history-summary-text.ts';
 import type { RuleSummary } from '../../../../member/api/history-summary.ts';
 import { lengthText } from '../../../../member/base/time/duration.ts';
-import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
+import { Cell, HeadCell, RowGrid } from '../../../shared/screen-parts/row-grid.tsx';
 import { counted, figure } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';

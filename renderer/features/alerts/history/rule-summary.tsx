@@ -8,7 +8,7 @@ import { readAgain } from '../../../shared/api/read-again.ts';
 import { useAddress } from '../../../shared/app/lab-context.tsx';
 import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
 import { download } from '../../../shared/files/download.ts';
-import { FilterBar, TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { FilterBar, TroubleLine } from '../../../shared/screen-parts/list-parts.tsx';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { capital, counted, dayAndTime, fieldTime } from '../../../state/selectors/words.ts';

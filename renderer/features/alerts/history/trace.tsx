@@ -7,7 +7,7 @@ import type { AlertRecord } from '../../../../electron/contract/state.ts';
 import { useHost, useLab, useWorld } from '../../../shared/app/lab-context.tsx';
 import { Sentence } from '../../../shared/text/sentence.tsx';
 import { goTo, openDetails, session } from '../../../shared/app/session.ts';
-import { usePresent } from '../../../shared/playback/use-present.ts';
+import { usePresent } from '../../../shared/past-view/use-present.ts';
 import {
   alertAsText,
   alertRows,

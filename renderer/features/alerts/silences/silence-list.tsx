@@ -7,7 +7,7 @@ import { tagTermsOf } from '../../../../member/alerts/matchers/tag-terms.ts';
 import type { SilenceView } from '../../../../member/api/silences.ts';
 import { grouped } from '../../../../member/base/values/grouped.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
-import { Cell, HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
+import { Cell, HeadCell, RowGrid } from '../../../shared/screen-parts/row-grid.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { capital, figure, weekStart } from '../../../state/selectors/words.ts';
 import { Chip } from '../../../ui/chip.tsx';

@@ -12,7 +12,7 @@ import { configFile, useConfigs } from '../use-configs.ts';
 import { changeDraft } from '../../../shared/app/drafts.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useCanChange, useLab, useMemberNames } from '../../../shared/app/lab-context.tsx';
-import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { Fact, ScreenHeader } from '../../../shared/screen-parts/screen-header.tsx';
 import { goTo } from '../../../shared/app/session.ts';
 import { hostCall } from '../../../shared/query/question.ts';
 import { useQuestion } from '../../../shared/query/use-question.ts';

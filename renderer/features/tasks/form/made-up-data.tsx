@@ -4,7 +4,7 @@ import { useCanBreak, useHost } from '../../../shared/app/lab-context.tsx';
 import { useActions } from '../../../shared/app/use-actions.tsx';
 import type { Rule } from '../../../shared/rules/rule.ts';
 import { Button } from '../../../ui/button.tsx';
-import { madeUpSeries } from '../../../shared/rules/made-up-series.ts';
+import { madeUpSeries } from '../../../shared/make-it-fire/made-up-series.ts';
 import { measurementOf, type KnownMeasurement } from './measurements.ts';
 
 export function MadeUpData({

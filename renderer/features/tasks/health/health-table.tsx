@@ -4,8 +4,8 @@ import { useCallback, useEffect, useRef, useState, type KeyboardEvent, type Reac
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { openTask, session } from '../../../shared/app/session.ts';
 import { idOfFile, taskFile, useProject } from '../../../shared/project/use-project.ts';
-import { NoMatches } from '../../../shared/screen/list-parts.tsx';
-import { HeadCell, RowGrid } from '../../../shared/screen/row-grid.tsx';
+import { NoMatches } from '../../../shared/screen-parts/list-parts.tsx';
+import { HeadCell, RowGrid } from '../../../shared/screen-parts/row-grid.tsx';
 import { figure } from '../../../state/selectors/words.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import type { TemplateRow } from '../task-rows.ts';

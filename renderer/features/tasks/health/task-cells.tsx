@@ -11,7 +11,7 @@ import { handlerIcon } from '../../../shared/icons/handler-icons.ts';
 import { ruleOf } from '../../../shared/rules/rule-script.ts';
 import { shortCondition } from '../../../shared/rules/rule-words.ts';
 import { freshRule } from '../../../shared/rules/rule.ts';
-import { Cell } from '../../../shared/screen/row-grid.tsx';
+import { Cell } from '../../../shared/screen-parts/row-grid.tsx';
 import { capital, coarseAge, counted, figure, listed } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { wallNow } from '../../../ui/clock.ts';

@@ -6,7 +6,7 @@ import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useIsLab } from '../../../shared/app/lab-context.tsx';
 import { goTo, session } from '../../../shared/app/session.ts';
 import { setInspector } from '../../../shared/app/use-inspector.ts';
-import { TroubleLine } from '../../../shared/screen/list-parts.tsx';
+import { TroubleLine } from '../../../shared/screen-parts/list-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { useVerdict } from '../../../shared/verdict/use-verdict.ts';
 import { problemTitle, starvedBy } from '../../../state/selectors/problem-words.ts';

@@ -3,7 +3,7 @@ import { useMemo, type ReactElement } from 'react';
 import { Button } from '../../../ui/button.tsx';
 import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
-import { StartInflux } from '../../../shared/try/start-influx.tsx';
+import { StartInflux } from '../../../shared/try-script/start-influx.tsx';
 import { withoutInfluxOut } from '../../../shared/tasks/script-sources.ts';
 
 interface InfluxOutNoticeProps extends Pick<ListedTask, 'script' | 'vars'> {

@@ -14,7 +14,7 @@ import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useCanBreak, useHost, useIsLost } from '../../../shared/app/lab-context.tsx';
 import { useActions } from '../../../shared/app/use-actions.tsx';
 import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
-import { useTaskIncidents } from '../../../shared/rules/use-task-incidents.ts';
+import { useTaskIncidents } from '../../../shared/make-it-fire/use-task-incidents.ts';
 import { clock, listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';

@@ -15,8 +15,8 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { CheckField } from '../../../ui/fields.tsx';
 import { StatusGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { ask } from '../life/questions.tsx';
-import type { RuleCluster } from '../life/rule-cluster.ts';
+import { ask } from '../change-rule/questions.tsx';
+import type { RuleCluster } from '../change-rule/rule-cluster.ts';
 import { outcomeWords, processAdvice, sharingWords, type MemberOutcomes } from './members-words.ts';
 
 interface MembersQuestion {

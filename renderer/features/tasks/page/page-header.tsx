@@ -6,7 +6,7 @@ import { ruleNameOf } from '../../../../member/base/rules/rule-name.ts';
 import { keyText } from '../../../shared/app/keys.ts';
 import { useCanChange } from '../../../shared/app/lab-context.tsx';
 import { openTaskList } from '../../../shared/rules/new-task.ts';
-import { ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { ScreenHeader } from '../../../shared/screen-parts/screen-header.tsx';
 import { everywhere, useTaskSharing } from '../../../shared/tasks/task-sharing.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { Button, LinkButton } from '../../../ui/button.tsx';

@@ -22,10 +22,10 @@ import type { HealthRow } from '../health/health-rows.ts';
 import type { Sending, TaskReceiver } from '../health/task-receivers.ts';
 import { stateLabel, stateLook, subjectsText, useKnowsAllAlerts, worstFirst } from '../health/task-state.ts';
 import { useSending, useWirings } from '../health/use-sending.ts';
-import { changeRule } from '../life/change-rule.ts';
-import { handlerNames } from '../life/open-alerts.ts';
-import { judgeEdit } from '../life/left-behind.ts';
-import { useRuleCluster } from '../life/rule-cluster.ts';
+import { changeRule } from '../change-rule/change-rule.ts';
+import { handlerNames } from '../change-rule/open-alerts.ts';
+import { judgeEdit } from '../change-rule/left-behind.ts';
+import { useRuleCluster } from '../change-rule/rule-cluster.ts';
 
 interface StatusLineProps {
   readonly row: HealthRow;

@@ -23,7 +23,7 @@ import { download } from '../../../shared/files/download.ts';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { Button } from '../../../ui/button.tsx';
 import { ButtonMenu, type MenuItem } from '../../../ui/menu.tsx';
-import { useTaskActions } from '../life/use-task-actions.ts';
+import { useTaskActions } from '../change-rule/use-task-actions.ts';
 import { DatabasesDialog } from './task-databases.tsx';
 import type { TaskSaving } from './use-save-task.tsx';
 import type { PageSubject } from './use-task-draft.ts';

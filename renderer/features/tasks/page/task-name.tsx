@@ -11,8 +11,8 @@ import { classes } from '../../../ui/class-names.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { TextField } from '../../../ui/fields.tsx';
 import { loadSource, type HealthRow } from '../health/health-rows.ts';
-import { renameRule } from '../life/rename-rule.ts';
-import { useRuleCluster } from '../life/rule-cluster.ts';
+import { renameRule } from '../change-rule/rename-rule.ts';
+import { useRuleCluster } from '../change-rule/rule-cluster.ts';
 import { nameProblem } from './task-content.ts';
 import type { TaskDraft } from './use-task-draft.ts';
 

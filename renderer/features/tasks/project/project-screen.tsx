@@ -10,7 +10,7 @@ import { useHost } from '../../../shared/app/lab-context.tsx';
 import { session, templateKey, useSession } from '../../../shared/app/session.ts';
 import { setInspector, useInspectorOpen } from '../../../shared/app/use-inspector.ts';
 import { chooseFolder, idOfFile } from '../../../shared/project/use-project.ts';
-import { Fact, ScreenHeader } from '../../../shared/screen/screen-header.tsx';
+import { Fact, ScreenHeader } from '../../../shared/screen-parts/screen-header.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';

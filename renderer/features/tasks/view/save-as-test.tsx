@@ -7,7 +7,7 @@ import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
 import { useAccess } from '../../../shared/rule-view/use-access.ts';
 import { placesOf } from '../../../shared/tasks/script-sources.ts';
 import { hasOwnDbrps } from '../../../shared/tasks/task-changes.ts';
-import { SaveTestDialog } from '../../../shared/try/save-test-dialog.tsx';
+import { SaveTestDialog } from '../../../shared/try-script/save-test-dialog.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { cutNotice } from './try-data.ts';
 import type { GroupChoice, ViewPaneState } from './use-view-pane.ts';

@@ -13,7 +13,7 @@ import { memberApi } from '../../../shared/api/member-api.ts';
 import type { Dbrp } from '../../../shared/api/tasks.ts';
 import { useIsLab, useLab } from '../../../shared/app/lab-context.tsx';
 import { useQuestion } from '../../../shared/query/use-question.ts';
-import type { TryInput } from '../../../shared/try/run-try.ts';
+import type { TryInput } from '../../../shared/try-script/run-try.ts';
 import { figure } from '../../../state/selectors/words.ts';
 
 type Bridge = Pick<LabBridge, 'request'>;

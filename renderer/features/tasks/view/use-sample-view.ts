@@ -9,7 +9,7 @@ import { QueryNode } from '../../../../member/pipeline/nodes/query/query.ts';
 import { jsonVars } from '../../../../member/tasks/json-vars.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import type { Seen, ViewState } from '../../../shared/rule-view/use-view.ts';
-import { startSeeing } from '../../../shared/try/try-script.ts';
+import { startSeeing } from '../../../shared/try-script/try-script.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import type { DataChoice } from './data-choice.ts';

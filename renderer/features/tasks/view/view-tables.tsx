@@ -3,7 +3,7 @@ import { ChevronDown } from 'lucide-react';
 import { useState, type CSSProperties, type ReactElement } from 'react';
 import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { spanWords } from '../../../shared/rule-view/view-words.ts';
-import { countedSegment } from '../../../shared/screen/list-parts.tsx';
+import { countedSegment } from '../../../shared/screen-parts/list-parts.tsx';
 import { capital } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';

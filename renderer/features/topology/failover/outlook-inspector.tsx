@@ -3,7 +3,7 @@ import { useState, type ReactElement } from 'react';
 import { outlookText, takeoverTexts, unknowable } from '../../../../electron/contract/verdict/failover-outlook.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { select } from '../../../shared/app/session.ts';
-import { InspectorHead, Section } from '../../../shared/screen/inspector-parts.tsx';
+import { InspectorHead, Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { useShownName } from '../../../shared/text/use-shown-names.ts';
 import { VerdictGlyph } from '../../../shared/verdict/verdict-glyph.tsx';

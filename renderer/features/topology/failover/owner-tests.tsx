@@ -3,7 +3,7 @@ import { useState, type ReactElement } from 'react';
 import { testTexts, type HandlerTest } from '../../../../electron/contract/verdict/failover-outlook.ts';
 import { useHandlerTest } from '../../../shared/api/use-handler-test.ts';
 import { useCanChange } from '../../../shared/app/lab-context.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';

@@ -1,7 +1,7 @@
 /** The table *Who believes what*: how each member sees every other member. */
 import type { ReactElement } from 'react';
 import { useWorld } from '../../../shared/app/lab-context.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { MemberName } from '../../../shared/text/member-name.tsx';
 import { beliefMatrix, type Cell, type Matrix } from '../../../state/selectors/members.ts';
 import { age, numberOf, span } from '../../../state/selectors/words.ts';

@@ -2,8 +2,8 @@
 import { Unlink } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useAreOriginals, useHost, useIsLab, useLacks } from '../../../shared/app/lab-context.tsx';
-import { InspectorHead, Section } from '../../../shared/screen/inspector-parts.tsx';
-import { RatesChart } from '../../../shared/screen/rates-chart.tsx';
+import { InspectorHead, Section } from '../../../shared/screen-parts/inspector-parts.tsx';
+import { RatesChart } from '../../../shared/screen-parts/rates-chart.tsx';
 import { redundancyInEffect, settingsNote } from '../../../state/selectors/owner-settings.ts';
 import { clusterSides, partedText, separateClusters } from '../../../state/selectors/sides.ts';
 import { goDuration } from '../../../state/selectors/words.ts';

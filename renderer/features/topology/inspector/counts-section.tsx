@@ -4,7 +4,7 @@ import { eventAccounts } from '../../../../electron/contract/alert-account.ts';
 import { startOf } from '../../../../electron/contract/alert-times.ts';
 import { keptAlerts } from '../../../../electron/contract/apply-change.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { eventCounts } from '../../../state/selectors/event-counts.ts';
 import { figure } from '../../../state/selectors/words.ts';
 import { useNow } from '../../../ui/use-now.ts';

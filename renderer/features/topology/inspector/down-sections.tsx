@@ -6,7 +6,7 @@ import type { ReactElement, ReactNode } from 'react';
 import { useCanBreak, useHost } from '../../../shared/app/lab-context.tsx';
 import { openLog } from '../../../shared/app/session.ts';
 import { useActions } from '../../../shared/app/use-actions.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { shortEvent } from '../../../state/selectors/topics.ts';
 import { age, figure, listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';

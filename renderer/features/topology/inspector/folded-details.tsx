@@ -2,7 +2,7 @@
 import { useState, type ReactElement, type ReactNode } from 'react';
 import { clusterIdOf } from '../../../../electron/contract/state.ts';
 import { useHost, useIsLab, useWorld } from '../../../shared/app/lab-context.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { allLinks, linksSummary } from '../../../state/selectors/links.ts';
 import { CopyButton } from '../../../ui/copy-button.tsx';
 import { useNow } from '../../../ui/use-now.ts';

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { linkFaultKind, type LinkFaultKind } from '../../../../electron/contract/link-faults.ts';
 import { useWorld } from '../../../shared/app/lab-context.tsx';
-import { InspectorHead, Section } from '../../../shared/screen/inspector-parts.tsx';
+import { InspectorHead, Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { faultWord, isLinkFault, linkFaultWords } from '../../../state/selectors/link-faults.ts';
 import { allLinks, type Lane, type LaneState } from '../../../state/selectors/links.ts';
 import { duration, numberOf } from '../../../state/selectors/words.ts';

@@ -2,7 +2,7 @@
 import { useMemo, type ReactElement } from 'react';
 import { losses } from '../../../../electron/contract/change-lines.ts';
 import { useMemberEvents } from '../../../shared/api/member-events.ts';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { dayAndTime, figure } from '../../../state/selectors/words.ts';
 import { useNow } from '../../../ui/use-now.ts';

@@ -6,7 +6,7 @@ import { useHost, useIsLab, useWorld } from '../../../shared/app/lab-context.tsx
 import { openAlert, openLog, openTerminal } from '../../../shared/app/session.ts';
 import { useActions } from '../../../shared/app/use-actions.tsx';
 import { badgeIcons } from '../../../shared/map/member-ring.tsx';
-import { InspectorHead, Section } from '../../../shared/screen/inspector-parts.tsx';
+import { InspectorHead, Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Time } from '../../../shared/text/time.tsx';
 import { useShownName } from '../../../shared/text/use-shown-names.ts';
 import { faultWords, statusWord } from '../../../state/selectors/member-words.ts';

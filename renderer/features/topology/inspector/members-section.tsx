@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import type { LabMember } from '../../../../electron/contract/state.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { select } from '../../../shared/app/session.ts';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { MemberName } from '../../../shared/text/member-name.tsx';
 import { membersByRelease, releaseOf } from '../../../state/selectors/releases.ts';
 import { ageAt, loadText, readinessText } from './member-texts.ts';

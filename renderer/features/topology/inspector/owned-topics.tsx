@@ -1,7 +1,7 @@
 /** The inspector section that lists the topics which a member owns, and what it is doing for each. */
 import type { ReactElement } from 'react';
 import { useWorld } from '../../../shared/app/lab-context.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { allWaits } from '../../../state/selectors/deliveries.ts';
 import { memberOf } from '../../../state/selectors/names.ts';

@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import { problemEvidence } from '../../../../electron/contract/verdict/report-sentences.ts';
 import { isFromChronograf } from '../../../../member/base/rules/rule-name.ts';
 import { openTask, openTopic } from '../../../shared/app/session.ts';
-import { LinkRow } from '../../../shared/screen/inspector-parts.tsx';
+import { LinkRow } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Named, useRuleNames } from '../../../shared/tasks/rule-names.tsx';
 import { handlerProblems } from '../../../shared/verdict/handler-problems.ts';
 import { IntendedButton } from '../../../shared/verdict/intended-button.tsx';

@@ -3,7 +3,7 @@ import { ChevronRight } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Problem } from '../../../../electron/contract/verdict/problem.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { useVerdict } from '../../../shared/verdict/use-verdict.ts';
 import { problemTitle } from '../../../state/selectors/problem-words.ts';

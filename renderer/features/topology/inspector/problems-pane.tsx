@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useAreOriginals, useHost } from '../../../shared/app/lab-context.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { useVerdict } from '../../../shared/verdict/use-verdict.ts';
 import { FiringSummary } from './firing-summary.tsx';
 import { LossesSection } from './losses-section.tsx';

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import type { LabMember } from '../../../../electron/contract/state.ts';
 import { useHost, useIsLab } from '../../../shared/app/lab-context.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { withoutSecret } from '../../../state/selectors/commands.ts';
 import { age, bytes, dayAndTime, finePercent } from '../../../state/selectors/words.ts';
 import { CopyButton } from '../../../ui/copy-button.tsx';

@@ -5,7 +5,7 @@ import { shellWord } from '../../../../electron/contract/shell-word.ts';
 import type { HostState } from '../../../../electron/contract/state.ts';
 import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
 import { reportMs, reportText, StepTable } from '../../../shared/connections/ladder.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { withoutSecret } from '../../../state/selectors/commands.ts';
 import { memberOf } from '../../../state/selectors/names.ts';
 import { age, measured } from '../../../state/selectors/words.ts';

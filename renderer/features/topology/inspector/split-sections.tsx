@@ -4,7 +4,7 @@ import { startOf } from '../../../../electron/contract/alert-times.ts';
 import { useWorld } from '../../../shared/app/lab-context.tsx';
 import { openAlert } from '../../../shared/app/session.ts';
 import { useTopicScene } from '../../../shared/map/use-topic-scene.ts';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { doubledSteps } from '../../../state/selectors/takeover-steps.ts';
 import { shortEvent } from '../../../state/selectors/topics.ts';
 import { counted, inWords } from '../../../state/selectors/words.ts';

@@ -5,7 +5,7 @@ import { Tabs } from 'radix-ui';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import { useAreOriginals, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../../shared/app/session.ts';
-import { CloseInspector } from '../../../shared/screen/inspector-parts.tsx';
+import { CloseInspector } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { OutlookInspector } from '../failover/outlook-inspector.tsx';
 import { OriginalInspector } from '../servers/original-sections.tsx';

@@ -7,7 +7,7 @@ import type { Waiting } from '../../../../electron/contract/alert-turns.ts';
 import type { AlertRecord } from '../../../../electron/contract/state.ts';
 import { useWorld } from '../../../shared/app/lab-context.tsx';
 import { useTopicScene } from '../../../shared/map/use-topic-scene.ts';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Time } from '../../../shared/text/time.tsx';
 import { ownerWord, takeoverSteps } from '../../../state/selectors/takeover-steps.ts';
 import { shortEvent } from '../../../state/selectors/topics.ts';

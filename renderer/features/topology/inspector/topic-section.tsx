@@ -4,7 +4,7 @@ import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import { useWorld } from '../../../shared/app/lab-context.tsx';
 import { select, useSession } from '../../../shared/app/session.ts';
 import { useTopicScene } from '../../../shared/map/use-topic-scene.ts';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { stepsInText, type Owner } from '../../../state/selectors/deliveries.ts';
 import { shownTopic } from '../../../state/selectors/topics.ts';

@@ -3,7 +3,7 @@ import { RefreshCw } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useHost, useLab } from '../../../shared/app/lab-context.tsx';
 import { Ladder, reportText } from '../../../shared/connections/ladder.tsx';
-import { Section } from '../../../shared/screen/inspector-parts.tsx';
+import { Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { Named } from '../../../shared/tasks/rule-names.tsx';
 import { age } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';

@@ -5,7 +5,7 @@ import { isEnabled, pointsPerSecond, unseenTexts } from '../../../../electron/co
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import { goTo } from '../../../shared/app/session.ts';
 import { ChooseInflux } from '../../../shared/backtest/influx-choice.tsx';
-import { InspectorHead, Section } from '../../../shared/screen/inspector-parts.tsx';
+import { InspectorHead, Section } from '../../../shared/screen-parts/inspector-parts.tsx';
 import { MemberName } from '../../../shared/text/member-name.tsx';
 import { memberOf } from '../../../state/selectors/names.ts';
 import { age, counted, pointRateText } from '../../../state/selectors/words.ts';

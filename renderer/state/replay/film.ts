@@ -3,13 +3,13 @@
  * `World`) at a given time, so any screen that draws this state can also draw the past. The result must always equal the
  * live state that the UI had at that time.
  */
-import { publishedAt } from '../../electron/contract/alert-times.ts';
-import { withDifference } from '../../electron/contract/difference.ts';
-import type { FilmEntry } from '../../electron/contract/film.ts';
-import type { LogLine, ObservationNotice } from '../../electron/contract/notices.ts';
-import type { HostState } from '../../electron/contract/state.ts';
-import { emptyStatusLog, statusLogUntil, type StatusLog } from './status-log.ts';
-import { emptyWorld, takeObservations, takeStateNotice, type World } from './world.ts';
+import { publishedAt } from '../../../electron/contract/alert-times.ts';
+import { withDifference } from '../../../electron/contract/difference.ts';
+import type { FilmEntry } from '../../../electron/contract/film.ts';
+import type { LogLine, ObservationNotice } from '../../../electron/contract/notices.ts';
+import type { HostState } from '../../../electron/contract/state.ts';
+import { emptyStatusLog, statusLogUntil, type StatusLog } from '../status-log.ts';
+import { emptyWorld, takeObservations, takeStateNotice, type World } from '../world.ts';
 
 type Recorded = Extract<FilmEntry, { readonly kind: 'state' | 'change' | 'observation' }>;
 

@@ -4,15 +4,15 @@
  * (`.kapfilm`) has no live view.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { startOf } from '../../electron/contract/alert-times.ts';
-import type { LabBridge } from '../../electron/contract/bridge.ts';
-import { filmMs } from '../../electron/contract/film.ts';
-import type { ObservationNotice } from '../../electron/contract/notices.ts';
-import type { AlertRecord } from '../../electron/contract/state.ts';
-import { version } from '../../member/base/commands/version.ts';
+import { startOf } from '../../../electron/contract/alert-times.ts';
+import type { LabBridge } from '../../../electron/contract/bridge.ts';
+import { filmMs } from '../../../electron/contract/film.ts';
+import type { ObservationNotice } from '../../../electron/contract/notices.ts';
+import type { AlertRecord } from '../../../electron/contract/state.ts';
+import { version } from '../../../member/base/commands/version.ts';
 import { Film } from './film.ts';
-import { isNotable } from './selectors/journal.ts';
-import type { World } from './world.ts';
+import { isNotable } from '../selectors/journal.ts';
+import type { World } from '../world.ts';
 
 /** The speed of a replay. 1 is real time. */
 export type Speed = 16 | 4 | 1 | 0.1 | 0.01;

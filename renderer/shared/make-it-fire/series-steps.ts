@@ -3,7 +3,11 @@ import type { RecentWrite } from '../../../electron/contract/requests.ts';
 import { formatFloatPlain } from '../../../member/base/go/plain-float.ts';
 import { seriesField, seriesKey } from '../../../electron/contract/series/read-series.ts';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
-import { describeSeries, type RealField, type RealSeries } from '../../../electron/authoring/drill/real-series.ts';
+import {
+  describeSeries,
+  type RealField,
+  type RealSeries,
+} from '../../../electron/authoring/alert-drill/real-series.ts';
 
 export function realSeries(writes: readonly RecentWrite[]): readonly RealSeries[] {
   const parser = new LineProtocolParser();

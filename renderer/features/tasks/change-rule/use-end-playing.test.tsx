@@ -2,7 +2,7 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { session } from '../../../shared/app/session.ts';
-import { madeUpSeries } from '../../../shared/rules/made-up-series.ts';
+import { madeUpSeries } from '../../../shared/make-it-fire/made-up-series.ts';
 import { scriptOf } from '../../../shared/rules/rule-script.ts';
 import { freshRule } from '../../../shared/rules/rule.ts';
 import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { seriesToLines } from '../../../electron/contract/series/series-points.ts';
-import { freshRule, type Rule } from './rule.ts';
-import { scriptOf } from './rule-script.ts';
-import { runTry } from '../try/run-try.ts';
+import { freshRule, type Rule } from '../rules/rule.ts';
+import { scriptOf } from '../rules/rule-script.ts';
+import { runTry } from '../try-script/run-try.ts';
 import { madeUpSeries } from './made-up-series.ts';
 
 const limits = (is: string, warn: number | null, crit: number | null) => ({

@@ -4,9 +4,9 @@
  */
 import { samplePlace } from '../../../electron/contract/lab-series.ts';
 import { hosts } from '../../../electron/contract/sample-data.ts';
-import { numbersIn } from '../../../electron/authoring/drill/alert-path.ts';
-import { limitRange, madeUp } from '../../../electron/authoring/drill/incidents.ts';
-import type { RealField, RealSeries } from '../../../electron/authoring/drill/real-series.ts';
+import { numbersIn } from '../../../electron/authoring/alert-drill/alert-path.ts';
+import { limitRange, madeUp } from '../../../electron/authoring/alert-drill/incidents.ts';
+import type { RealField, RealSeries } from '../../../electron/authoring/alert-drill/real-series.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { lambdasOf, partsOf } from '../../../member/pipeline/graph/node-lambdas.ts';
 import { isRead, readBy, type PlacedTask } from '../../../member/pipeline/task-data.ts';

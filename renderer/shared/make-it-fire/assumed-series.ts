@@ -8,8 +8,8 @@ import type { PipelineNode } from '../../../member/pipeline/graph/node.ts';
 import { FromNode } from '../../../member/pipeline/nodes/from.ts';
 import { GroupByNode } from '../../../member/pipeline/nodes/group-by.ts';
 import { QueryNode } from '../../../member/pipeline/nodes/query/query.ts';
-import type { RealField, RealSeries } from '../../../electron/authoring/drill/real-series.ts';
-import { madeUp } from '../../../electron/authoring/drill/incidents.ts';
+import type { RealField, RealSeries } from '../../../electron/authoring/alert-drill/real-series.ts';
+import { madeUp } from '../../../electron/authoring/alert-drill/incidents.ts';
 
 type LambdaComparison = Extract<ReturnType<typeof lambdaParts>[number], { kind: 'binary' }>;
 type QueryComparison = Extract<Expression, { kind: 'binary' }>;

@@ -10,19 +10,19 @@ import { AlertNode } from '../../../member/pipeline/nodes/alert/alert.ts';
 import { StatsNode } from '../../../member/pipeline/nodes/stats.ts';
 import { isRead, readBy } from '../../../member/pipeline/task-data.ts';
 import { prepareScript } from '../../../electron/authoring/backtest/script-run.ts';
-import { callsAny, pathTo } from '../../../electron/authoring/drill/alert-path.ts';
-import { findIncident, ticksForSigma } from '../../../electron/authoring/drill/drill.ts';
-import { madeUp, proposeIncidents, type Incident } from '../../../electron/authoring/drill/incidents.ts';
-import { drillBudget, Player } from '../../../electron/authoring/drill/player.ts';
-import type { RealField, RealSeries } from '../../../electron/authoring/drill/real-series.ts';
-import { nodeDelaySeconds } from '../../../electron/authoring/drill/timing.ts';
+import { callsAny, pathTo } from '../../../electron/authoring/alert-drill/alert-path.ts';
+import { findIncident, ticksForSigma } from '../../../electron/authoring/alert-drill/drill.ts';
+import { madeUp, proposeIncidents, type Incident } from '../../../electron/authoring/alert-drill/incidents.ts';
+import { drillBudget, Player } from '../../../electron/authoring/alert-drill/player.ts';
+import type { RealField, RealSeries } from '../../../electron/authoring/alert-drill/real-series.ts';
+import { nodeDelaySeconds } from '../../../electron/authoring/alert-drill/timing.ts';
 import type { Dbrp, ListedTask } from '../api/tasks.ts';
 import { varsOf } from '../tickscript/script-vars.ts';
 import { proposeModels, type CompiledTask } from './incident-models.ts';
 import { madeUpIncident } from './made-up-series.ts';
 import { seriesSteps, stepOf } from './series-steps.ts';
-import { ruleOf } from './rule-script.ts';
-import { freshRule } from './rule.ts';
+import { ruleOf } from '../rules/rule-script.ts';
+import { freshRule } from '../rules/rule.ts';
 
 export interface TaskIncident {
   readonly task: string;

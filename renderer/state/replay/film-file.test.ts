@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { filmLine, type FilmTitle } from '../../electron/contract/film.ts';
-import type { HostState } from '../../electron/contract/state.ts';
-import { aHost, aLab } from '../../electron/contract/testing/states.ts';
-import { sizeLimits } from '../../member/base/files/size-limits.ts';
+import { filmLine, type FilmTitle } from '../../../electron/contract/film.ts';
+import type { HostState } from '../../../electron/contract/state.ts';
+import { aHost, aLab } from '../../../electron/contract/testing/states.ts';
+import { sizeLimits } from '../../../member/base/files/size-limits.ts';
 import { FilmReader, openFilm, savedFilm } from './film-file.ts';
 import { Film } from './film.ts';
-import { feedFilm } from './store.ts';
+import { feedFilm } from '../store.ts';
 
 const title: FilmTitle = { kind: 'film', format: 1, name: 'triangle-mon', moment: null };
 const state = filmLine({ at: 1, kind: 'state', state: aHost() });

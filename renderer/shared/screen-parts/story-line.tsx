@@ -17,7 +17,7 @@ import { RemedyButton } from '../alerts/remedy.tsx';
 import { useReceivers } from '../api/use-receivers.ts';
 import { useIsPast, useMoment, useWorld } from '../app/lab-context.tsx';
 import { useSession } from '../app/session.ts';
-import { usePresent } from '../playback/use-present.ts';
+import { usePresent } from '../past-view/use-present.ts';
 import { Sentence } from '../text/sentence.tsx';
 import { OwnFaults } from '../verdict/own-faults.tsx';
 import { VerdictGlyph } from '../verdict/verdict-glyph.tsx';

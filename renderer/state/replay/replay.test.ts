@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { LabBridge } from '../../electron/contract/bridge.ts';
-import { differenceOf } from '../../electron/contract/difference.ts';
-import { filmLine } from '../../electron/contract/film.ts';
-import type { ObservationNotice, StateNotice } from '../../electron/contract/notices.ts';
-import { aHost, aMember, memberName } from '../../electron/contract/testing/states.ts';
-import { version } from '../../member/base/commands/version.ts';
+import type { LabBridge } from '../../../electron/contract/bridge.ts';
+import { differenceOf } from '../../../electron/contract/difference.ts';
+import { filmLine } from '../../../electron/contract/film.ts';
+import type { ObservationNotice, StateNotice } from '../../../electron/contract/notices.ts';
+import { aHost, aMember, memberName } from '../../../electron/contract/testing/states.ts';
+import { version } from '../../../member/base/commands/version.ts';
 import { Film } from './film.ts';
-import { feedFilm, feedWorld } from './store.ts';
+import { feedFilm, feedWorld } from '../store.ts';
 
 const start = 1_000_000;
 beforeEach(() => void vi.useFakeTimers({ now: start }));

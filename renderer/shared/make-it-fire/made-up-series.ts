@@ -4,9 +4,9 @@
  */
 import { formatFloatPlain } from '../../../member/base/go/plain-float.ts';
 import { seriesField, seriesKey } from '../../../electron/contract/series/read-series.ts';
-import { amountOf, holdOf, isFromSums, recoveryOf, secondsOf, type Rule } from './rule.ts';
-import { unitOf } from './rule-words.ts';
-import { isReached } from './unreachable-level.ts';
+import { amountOf, holdOf, isFromSums, recoveryOf, secondsOf, type Rule } from '../rules/rule.ts';
+import { unitOf } from '../rules/rule-words.ts';
+import { isReached } from '../rules/unreachable-level.ts';
 
 export interface MadeUpSeries {
   readonly name: string;

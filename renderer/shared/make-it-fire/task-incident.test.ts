@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { seriesToLines } from '../../../electron/contract/series/series-points.ts';
 import { realSeries } from './series-steps.ts';
-import { scriptOf } from './rule-script.ts';
-import { freshRule, withAmount, withField, withKind } from './rule.ts';
+import { scriptOf } from '../rules/rule-script.ts';
+import { freshRule, withAmount, withField, withKind } from '../rules/rule.ts';
 import { incidentFor } from './task-incident.ts';
 
 const place = { db: 'shop', rp: 'autogen' };

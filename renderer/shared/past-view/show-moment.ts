@@ -1,5 +1,5 @@
 import { Link2Off } from 'lucide-react';
-import type { Replay } from '../../state/replay.ts';
+import type { Replay } from '../../state/replay/replay.ts';
 import { showNote } from '../../ui/toasts.tsx';
 
 /** Shows the lab at the given time. If that time is outside the film, a toast tells the user. */

@@ -10,12 +10,12 @@ import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { presentHost, useLab } from '../../../shared/app/lab-context.tsx';
 import { session } from '../../../shared/app/session.ts';
 import { useActions, type Actions } from '../../../shared/app/use-actions.tsx';
-import { madeUpSeries } from '../../../shared/rules/made-up-series.ts';
+import { madeUpSeries } from '../../../shared/make-it-fire/made-up-series.ts';
 import { ruleOf } from '../../../shared/rules/rule-script.ts';
 import { freshRule } from '../../../shared/rules/rule.ts';
 import { shippedScript } from '../../../shared/rules/shipped-scripts.ts';
-import { incidentSeriesName } from '../../../shared/rules/task-incident.ts';
-import { readTasks, useTaskIncidents } from '../../../shared/rules/use-task-incidents.ts';
+import { incidentSeriesName } from '../../../shared/make-it-fire/task-incident.ts';
+import { readTasks, useTaskIncidents } from '../../../shared/make-it-fire/use-task-incidents.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
 
 /** `newName` is given if the rule has been renamed. */

@@ -1,7 +1,7 @@
 import { Film as FilmIcon } from 'lucide-react';
 import type { SharedMoment } from '../../../electron/contract/film.ts';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
-import { savedFilm } from '../../state/film-file.ts';
+import { savedFilm } from '../../state/replay/film-file.ts';
 import { clock } from '../../state/selectors/words.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';

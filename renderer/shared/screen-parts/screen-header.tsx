@@ -4,7 +4,7 @@ import { figure } from '../../state/selectors/words.ts';
 import { Segmented } from '../../ui/segmented.tsx';
 import { useFrame } from '../app/frame-context.tsx';
 import { useIsPast } from '../app/lab-context.tsx';
-import { PastActions } from '../playback/past-actions.tsx';
+import { PastActions } from '../past-view/past-actions.tsx';
 import { goTo, useSession } from '../app/session.ts';
 import { classes } from '../../ui/class-names.ts';
 import { useKeptFocus } from './use-kept-focus.ts';

@@ -1,10 +1,10 @@
 /** Saves a lab's film as one compressed file that can be opened without the lab, and reads such files. */
-import { filmLine, filmTitle, type FilmTitle } from '../../electron/contract/film.ts';
-import { hostState } from '../../electron/contract/state.ts';
-import { newerFile } from '../../member/base/files/format-version.ts';
-import { err, ok, type Result } from '../../member/base/errors/result.ts';
-import { sizeLimits, sizeText } from '../../member/base/files/size-limits.ts';
-import { parseJson } from '../../member/base/files/text-checks.ts';
+import { filmLine, filmTitle, type FilmTitle } from '../../../electron/contract/film.ts';
+import { hostState } from '../../../electron/contract/state.ts';
+import { newerFile } from '../../../member/base/files/format-version.ts';
+import { err, ok, type Result } from '../../../member/base/errors/result.ts';
+import { sizeLimits, sizeText } from '../../../member/base/files/size-limits.ts';
+import { parseJson } from '../../../member/base/files/text-checks.ts';
 import { Film } from './film.ts';
 
 export const filmLimitBytes = 20 * 1000 * 1000;
