@@ -3,7 +3,7 @@
  */
 import { getCluster } from '../../member/api/routes/cluster.ts';
 import { getTaskDefinition } from '../../member/api/routes/definitions.ts';
-import type { ScriptVersion } from '../../member/api/backtest.ts';
+import type { ScriptVersion } from '../contract/jobs/backtest.ts';
 import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import type { ApiClient } from '../../member/api/client.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';

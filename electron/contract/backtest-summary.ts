@@ -1,5 +1,5 @@
 /** Sums up the changes of level in a backtest, for the command line and the window (backtest.md). */
-import type { BacktestNotice, LevelChange } from '../../member/api/backtest.ts';
+import type { BacktestNotice, LevelChange } from './jobs/backtest.ts';
 import { lengthText } from '../../member/base/time/duration.ts';
 
 export type Version = LevelChange['version'];

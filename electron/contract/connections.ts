@@ -1,6 +1,6 @@
 /** Connections to remote clusters: saved settings and probe results. Contains no secrets. */
 import { z } from 'zod';
-import { skippedTrial } from '../../member/api/trial.ts';
+import { skippedTrial } from './jobs/trial.ts';
 import { acknowledgementsPath } from '../../member/api/paths.ts';
 import { fewNames } from '../../member/base/text/few-names.ts';
 

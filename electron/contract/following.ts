@@ -1,6 +1,6 @@
 /** How far a copy has come in following production's data (rollout.md). */
 import { z } from 'zod';
-import { followCost, type FollowCost } from '../../member/api/follow.ts';
+import { followCost, type FollowCost } from './jobs/follow.ts';
 import { err, ok, type Result } from '../../member/base/errors/result.ts';
 
 export const following = z.object({

@@ -12,12 +12,12 @@ import {
   type ProjectJob,
   type SampleJob,
   type ScriptVersion,
-} from '../../member/api/backtest.ts';
-import type { FollowedRound, FollowJob } from '../../member/api/follow.ts';
+} from './jobs/backtest.ts';
+import type { FollowedRound, FollowJob } from './jobs/follow.ts';
 import type { Project, ProjectOrder } from '../../member/api/project.ts';
 import type { recordedData } from '../../member/api/routes/recordings.ts';
-import { viewAnswer, type ViewJob } from '../../member/api/rule-view.ts';
-import { reachResults, trialResults, type ReachJob, type TrialJob } from '../../member/api/trial.ts';
+import { viewAnswer, type ViewJob } from './jobs/rule-view.ts';
+import { reachResults, trialResults, type ReachJob, type TrialJob } from './jobs/trial.ts';
 import { rolloutCheck, type Detour } from './connections.ts';
 import type { currentScripts } from './project.ts';
 import { testInput, testResult } from './requests.ts';

@@ -26,7 +26,7 @@ import {
 import { labSeries } from './lab-series.ts';
 import { mark } from './marks.ts';
 import { stirRun } from './stir.ts';
-import { backtestJob, backtestNotice } from '../../member/api/backtest.ts';
+import { backtestJob, backtestNotice } from './jobs/backtest.ts';
 import { projectState } from './project.ts';
 
 /** Each change replaces one part of the state. */

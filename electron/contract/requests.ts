@@ -3,11 +3,11 @@
  * `changes` flag is true for calls that modify state.
  */
 import { z } from 'zod';
-import { backtestEstimate, backtestJob, backtestSample, sampleJob } from '../../member/api/backtest.ts';
-import { followCost, followSource } from '../../member/api/follow.ts';
+import { backtestEstimate, backtestJob, backtestSample, sampleJob } from './jobs/backtest.ts';
+import { followCost, followSource } from './jobs/follow.ts';
 import { latestPoint } from '../../member/api/lab-store.ts';
 import { linkSettings } from '../../member/api/link-settings.ts';
-import { editTrialJob, trialResults } from '../../member/api/trial.ts';
+import { editTrialJob, trialResults } from './jobs/trial.ts';
 import { sizeLimits } from '../../member/base/files/size-limits.ts';
 import { call, nothing } from './call.ts';
 import {
@@ -39,7 +39,7 @@ import { incident, shape } from './sample-data.ts';
 import { stirRun, stirSeed } from './stir.ts';
 import { windowRequests } from './window-requests.ts';
 import { workRequests } from './work-requests.ts';
-import { viewAnswer, viewJob } from '../../member/api/rule-view.ts';
+import { viewAnswer, viewJob } from './jobs/rule-view.ts';
 
 /** A subscription through which InfluxDB keeps sending data to a removed member. */
 const leftSubscription = z.object({

@@ -1,5 +1,5 @@
 /** Turns the results of a trial into the lines of a review, and decides which of them block. This module has no side effects. */
-import type { AlertEvidence, SkippedTrial, TaskTrial, TrialResult } from '../../member/api/trial.ts';
+import type { AlertEvidence, SkippedTrial, TaskTrial, TrialResult } from './jobs/trial.ts';
 import { ignoredRules } from './check-ignore.ts';
 import { settingsFile } from '../../member/base/files/project-files.ts';
 import { hasInOrder } from '../../member/base/text/text-search.ts';

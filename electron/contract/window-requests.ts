@@ -1,6 +1,6 @@
 /** The calls that apply to the whole app, and not to a single cluster. */
 import { z } from 'zod';
-import { scriptVersion } from '../../member/api/backtest.ts';
+import { scriptVersion } from './jobs/backtest.ts';
 import { sizeLimits } from '../../member/base/files/size-limits.ts';
 import { call, nothing } from './call.ts';
 import {

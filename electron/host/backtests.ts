@@ -1,5 +1,5 @@
 /** Runs backtests as jobs, for labs, connections and the command line. */
-import type { BacktestNotice } from '../../member/api/backtest.ts';
+import type { BacktestNotice } from '../contract/jobs/backtest.ts';
 import type { HostAdditions, JobInput, JobName, JobOutput } from '../contract/jobs.ts';
 import { runJob } from '../system/jobs/job-runner.ts';
 import type { JobPrograms } from '../system/jobs/start-program.ts';

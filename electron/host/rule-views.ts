@@ -1,6 +1,6 @@
 /** Lets the questions of the rules' views take turns in one program, which keeps their points. */
 import { type ViewAnswer } from '../../member/base/rules/rule-view.ts';
-import type { ViewJob } from '../../member/api/rule-view.ts';
+import type { ViewJob } from '../contract/jobs/rule-view.ts';
 import type { HostAdditions } from '../contract/jobs.ts';
 import { JobRunner } from '../system/jobs/job-runner.ts';
 import type { JobPrograms } from '../system/jobs/start-program.ts';

@@ -3,7 +3,7 @@ import type { ViewAnswer } from '../../member/base/rules/rule-view.ts';
 import { seeSample } from '../../electron/authoring/rule-view/see-sample.ts';
 import { defaultPlace } from '../../member/pipeline/task-types.ts';
 import { sampleWrites } from './sample-writes.ts';
-import type { ViewJob } from '../../member/api/rule-view.ts';
+import type { ViewJob } from '../../electron/contract/jobs/rule-view.ts';
 
 /** A longer range would only slow the tests down. */
 const seconds = 300;

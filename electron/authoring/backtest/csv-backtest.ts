@@ -1,5 +1,5 @@
 /** Runs one or two versions of a script on a whole CSV file (backtest.md). It does no IO, so a page's worker runs it. */
-import type { BacktestJob, BacktestNotice } from '../../../member/api/backtest.ts';
+import type { BacktestJob, BacktestNotice } from '../../contract/jobs/backtest.ts';
 import { errorText } from '../../../member/base/errors/error-text.ts';
 import type { Result } from '../../../member/base/errors/result.ts';
 import { localZone } from '../../../member/base/time/time-zone.ts';

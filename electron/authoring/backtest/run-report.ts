@@ -1,5 +1,5 @@
 /** What a backtest reports about its runs and its data, wherever that data comes from. */
-import type { LevelChange } from '../../../member/api/backtest.ts';
+import type { LevelChange } from '../../contract/jobs/backtest.ts';
 import type { Block } from '../../../member/influx/block.ts';
 import type { ScriptRun } from './script-run.ts';
 

@@ -8,7 +8,7 @@ import type {
   ProjectJob,
   ScriptVersion,
   SentDifference,
-} from '../../../member/api/backtest.ts';
+} from '../../contract/jobs/backtest.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { taskSchema } from '../../../member/api/routes/definitions.ts';
 import { emptyReport, summarize, withNotice, type BacktestReport } from '../../contract/backtest-summary.ts';

@@ -1,5 +1,5 @@
 /** Writes the result of a project's backtest for a terminal, or as Markdown for a pull request. Has no side effects. */
-import type { HandlerFigures } from '../../../member/api/backtest.ts';
+import type { HandlerFigures } from '../../contract/jobs/backtest.ts';
 import { lengthText } from '../../../member/base/time/duration.ts';
 import { night, type BacktestReport } from '../../contract/backtest-summary.ts';
 import { reportHeadline, mostRows, reportRemarks, localTimeText } from './backtest-text.ts';

@@ -1,5 +1,5 @@
 /** Decides which messages a change to a project has lost or gained, and which it has only moved. Has no side effects. */
-import type { SentDifference } from '../../../member/api/backtest.ts';
+import type { SentDifference } from '../../contract/jobs/backtest.ts';
 import { grouped } from '../../../member/base/values/grouped.ts';
 import { quietMs } from '../../contract/backtest-summary.ts';
 

@@ -1,6 +1,6 @@
 /** Tries changed tasks, templates and matches on the recent data in the cluster's InfluxDB (plan-and-apply.md#trial-run). */
-import type { ScriptVersion } from '../../../member/api/backtest.ts';
-import type { SkippedTrial, TaskTrial, TrialJob, TrialResult } from '../../../member/api/trial.ts';
+import type { ScriptVersion } from '../../contract/jobs/backtest.ts';
+import type { SkippedTrial, TaskTrial, TrialJob, TrialResult } from '../../contract/jobs/trial.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { DefinitionName, RolloutCheck } from '../../contract/connections.ts';
 import { sampleTemplateTasks } from '../../contract/template-sample.ts';

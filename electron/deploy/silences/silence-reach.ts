@@ -1,6 +1,6 @@
 /** Says in words how long a maintenance window lasts, and whether it selects everything. Has no side effects. */
 import type { ProjectSilence } from '../../../member/api/project.ts';
-import type { WindowFinding } from '../../../member/api/trial.ts';
+import type { WindowFinding } from '../../contract/jobs/trial.ts';
 
 type Schedule = Pick<ProjectSilence, 'start' | 'end' | 'weekly'>;
 

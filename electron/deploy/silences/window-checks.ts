@@ -1,5 +1,5 @@
 /** Checks a project's maintenance windows against its rules and the last day's series (project-files.md#maintenance-windows). */
-import type { ReachJob, WindowFinding } from '../../../member/api/trial.ts';
+import type { ReachJob, WindowFinding } from '../../contract/jobs/trial.ts';
 import { ignoredRules } from '../../contract/check-ignore.ts';
 import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { passesOn } from '../../../member/handlers/routes/routes.ts';

@@ -1,5 +1,5 @@
 /** Host calls for the lab's data: generated sample data, data that the user writes, and InfluxDB subscriptions. */
-import type { FollowSource } from '../../../member/api/follow.ts';
+import type { FollowSource } from '../../contract/jobs/follow.ts';
 import { ok, type Result } from '../../../member/base/errors/result.ts';
 import type { RecentWrite, RequestInput, RequestOutput } from '../../contract/requests.ts';
 import { recentDataLimitChars } from '../../contract/sample-data.ts';

@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path';
 import { awayWords } from '../../contract/member-names.ts';
-import type { BacktestJob, BacktestNotice } from '../../../member/api/backtest.ts';
+import type { BacktestJob, BacktestNotice } from '../../contract/jobs/backtest.ts';
 import { intendedPath } from '../../../member/api/paths.ts';
 import { intention } from '../../../member/api/task-health.ts';
 import { errorText } from '../../../member/base/errors/error-text.ts';

@@ -6,7 +6,7 @@ import {
   type FollowedRound,
   type FollowedSecond,
   type FollowJob,
-} from '../../../member/api/follow.ts';
+} from '../../contract/jobs/follow.ts';
 import type { MeasurementName, TimedLines } from '../../../member/api/lab-store.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { Following } from '../../contract/following.ts';

@@ -2,7 +2,7 @@
  * Plays the points of production's InfluxDB into a lab that has copied production's tasks. A helper program reads
  * them. Only that program gets the address and the login, and no member does.
  */
-import type { FollowCost, FollowedRound, FollowedSecond, FollowSource, UnfedTask } from '../../../member/api/follow.ts';
+import type { FollowCost, FollowedRound, FollowedSecond, FollowSource, UnfedTask } from '../../contract/jobs/follow.ts';
 import type { ResponseTo } from '../../../member/api/routes/route.ts';
 import { present } from '../../../member/base/errors/assert.ts';
 import { grouped } from '../../../member/base/values/grouped.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { followLimits } from '../../api/follow.ts';
+import { followLimits } from '../../../electron/contract/jobs/follow.ts';
 import { followRound } from '../../../electron/authoring/io/backtest/follow.ts';
 import { InfluxReader } from '../../../electron/authoring/io/backtest/influx-reader.ts';
 import { hasInfluxd, startInfluxd, type InfluxdProcess } from '../testing/influxd-process.ts';

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import type { BacktestEstimate, BacktestJob } from '../../../member/api/backtest.ts';
+import type { BacktestEstimate, BacktestJob } from '../../../electron/contract/jobs/backtest.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';
 import { useQuestion } from '../../shared/query/use-question.ts';
 import { figure } from '../../state/selectors/words.ts';

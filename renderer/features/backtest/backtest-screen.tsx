@@ -2,7 +2,7 @@
 import { ArrowLeft, History } from 'lucide-react';
 import { useEffect, type ReactElement } from 'react';
 import { commandLine } from '../../../electron/contract/shell-word.ts';
-import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import type { ScriptVersion } from '../../../electron/contract/jobs/backtest.ts';
 import { useHost, useIsLab, useLab } from '../../shared/app/lab-context.tsx';
 import { openScripts, useSession } from '../../shared/app/session.ts';
 import {

@@ -1,7 +1,7 @@
 import { ListChecks, ZoomOut } from 'lucide-react';
 import { useState, type PointerEvent, type ReactElement } from 'react';
 import { criticalMs, timesText, type Incident } from '../../../electron/contract/backtest-summary.ts';
-import type { BacktestJob } from '../../../member/api/backtest.ts';
+import type { BacktestJob } from '../../../electron/contract/jobs/backtest.ts';
 import { groupOf, type RuleView, type ViewGroup } from '../../../member/base/rules/rule-view.ts';
 import { longestWindow } from '../../../electron/authoring/backtest/compare-alerts.ts';
 import { lengthText } from '../../../member/base/time/duration.ts';

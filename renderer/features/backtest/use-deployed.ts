@@ -1,4 +1,4 @@
-import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import type { ScriptVersion } from '../../../electron/contract/jobs/backtest.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { useBacktest } from '../../shared/backtest/backtest-run.ts';

@@ -1,5 +1,5 @@
 /** What can be backtested. */
-import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import type { ScriptVersion } from '../../../electron/contract/jobs/backtest.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';

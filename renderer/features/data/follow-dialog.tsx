@@ -1,7 +1,7 @@
 /** Asks for production's InfluxDB, and states the cost before the lab follows it. */
 import { useState, type ReactElement } from 'react';
 import { costText, readTag } from '../../../electron/contract/following.ts';
-import type { FollowCost, FollowSource } from '../../../member/api/follow.ts';
+import type { FollowCost, FollowSource } from '../../../electron/contract/jobs/follow.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { useTabs } from '../../shared/app/cluster-tabs.ts';
 import { useLab } from '../../shared/app/lab-context.tsx';

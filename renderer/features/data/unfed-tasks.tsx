@@ -1,5 +1,5 @@
 import { useMemo, type ReactElement } from 'react';
-import type { UnfedTask } from '../../../member/api/follow.ts';
+import type { UnfedTask } from '../../../electron/contract/jobs/follow.ts';
 import { grouped } from '../../../member/base/values/grouped.ts';
 import { useCatalogs } from '../../shared/api/catalog.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';

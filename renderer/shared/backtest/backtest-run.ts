@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { emptyReport, withNotice, type BacktestReport } from '../../../electron/contract/backtest-summary.ts';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
-import type { BacktestJob, ScriptVersion } from '../../../member/api/backtest.ts';
+import type { BacktestJob, ScriptVersion } from '../../../electron/contract/jobs/backtest.ts';
 import { errorText } from '../../../member/base/errors/error-text.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { showNote } from '../../ui/toasts.tsx';

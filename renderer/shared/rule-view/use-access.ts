@@ -1,7 +1,7 @@
 /** The InfluxDB that a rule's view reads, with its login. */
 import { useEffect, useMemo } from 'react';
 import type { LabBridge } from '../../../electron/contract/bridge.ts';
-import type { ViewJob } from '../../../member/api/rule-view.ts';
+import type { ViewJob } from '../../../electron/contract/jobs/rule-view.ts';
 import { useAnswering } from '../api/use-live.ts';
 import { useTabs } from '../app/cluster-tabs.ts';
 import { useHost, useIsLost, useLab } from '../app/lab-context.tsx';

@@ -1,7 +1,7 @@
 /** Has the host replay a rule on InfluxDB's points, and keeps the result fresh while it is visible. */
 import { useState } from 'react';
 import type { TaskContent } from '../../../electron/contract/rule-change.ts';
-import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import type { ScriptVersion } from '../../../electron/contract/jobs/backtest.ts';
 import type { ViewAnswer, ViewQuestion } from '../../../member/base/rules/rule-view.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { useIsLab, useIsPast, useLab } from '../app/lab-context.tsx';

@@ -1,6 +1,6 @@
 /** The question that has the host replay a rule. It says itself when it is due again. */
-import type { ScriptVersion } from '../../../member/api/backtest.ts';
-import type { ViewJob } from '../../../member/api/rule-view.ts';
+import type { ScriptVersion } from '../../../electron/contract/jobs/backtest.ts';
+import type { ViewJob } from '../../../electron/contract/jobs/rule-view.ts';
 import { ok } from '../../../member/base/errors/result.ts';
 import type { ViewAnswer, ViewQuestion } from '../../../member/base/rules/rule-view.ts';
 import { wallNow } from '../../ui/clock.ts';

@@ -1,7 +1,7 @@
 /** What a change would have done in the last hour, while the user is asked to confirm it. It never holds the save up. */
 import { History } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import type { ScriptVersion } from '../../../electron/contract/jobs/backtest.ts';
 import { getTask } from '../../../member/api/routes/tasks.ts';
 import { counted } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';

@@ -5,7 +5,7 @@ import type { HostError } from '../../../electron/contract/requests.ts';
 import { sampleTemplateTasks } from '../../../electron/contract/template-sample.ts';
 import { sampleChecks, type TrialSample } from '../../../electron/contract/trial-checks.ts';
 import { getTask, getTemplate, listTasks } from '../../../member/api/routes/tasks.ts';
-import type { TrialJob } from '../../../member/api/trial.ts';
+import type { TrialJob } from '../../../electron/contract/jobs/trial.ts';
 import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { memberApi, type MemberApi } from '../api/member-api.ts';
 import type { TaskContent } from '../api/tasks.ts';

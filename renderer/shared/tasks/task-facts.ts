@@ -1,5 +1,5 @@
 /** What a task's script says about it, from its outline. */
-import type { ScriptVersion } from '../../../member/api/backtest.ts';
+import type { ScriptVersion } from '../../../electron/contract/jobs/backtest.ts';
 import { hasHiddenParts } from '../../../member/api/hidden.ts';
 import { ruleNameOf } from '../../../member/base/rules/rule-name.ts';
 import { alertsIn, topicsIn, type Outline } from '../../../member/health/routes/outline.ts';

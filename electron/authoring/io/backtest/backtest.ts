@@ -6,7 +6,7 @@ import type {
   BacktestSample,
   LevelChange,
   SampleJob,
-} from '../../../../member/api/backtest.ts';
+} from '../../../contract/jobs/backtest.ts';
 import { localZone } from '../../../../member/base/time/time-zone.ts';
 import { formatBatch } from '../../../../member/influx/batch-json.ts';
 import type { Block } from '../../../../member/influx/block.ts';

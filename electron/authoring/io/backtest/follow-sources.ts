@@ -1,6 +1,6 @@
 /** Finds the measurements that a copy's tasks need from production, and says why a task gets none. */
-import type { ScriptVersion } from '../../../../member/api/backtest.ts';
-import { measurementKey, type UnfedTask } from '../../../../member/api/follow.ts';
+import type { ScriptVersion } from '../../../contract/jobs/backtest.ts';
+import { measurementKey, type UnfedTask } from '../../../contract/jobs/follow.ts';
 import type { MeasurementName } from '../../../../member/api/lab-store.ts';
 import { errorText } from '../../../../member/base/errors/error-text.ts';
 import { grouped } from '../../../../member/base/values/grouped.ts';

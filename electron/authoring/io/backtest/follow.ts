@@ -9,7 +9,7 @@ import {
   type FollowedRound,
   type FollowedSecond,
   type FollowJob,
-} from '../../../../member/api/follow.ts';
+} from '../../../contract/jobs/follow.ts';
 import type { MeasurementName, TimedLines } from '../../../../member/api/lab-store.ts';
 import { grouped } from '../../../../member/base/values/grouped.ts';
 import { printExpression } from '../../../../member/influx/influxql/print.ts';

@@ -1,6 +1,6 @@
 /** Tries the old and the new `match` of a handler on the tags of recent points, for a plan. */
 import { levels } from '../../../../member/alerts/model/publication.ts';
-import type { TrialJob, TrialResult } from '../../../../member/api/trial.ts';
+import type { TrialJob, TrialResult } from '../../../contract/jobs/trial.ts';
 import { listed } from '../../../../member/base/text/few-names.ts';
 import { utc } from '../../../../member/base/time/time-zone.ts';
 import { MatchOutcome } from '../../../../member/handlers/check/match-outcome.ts';

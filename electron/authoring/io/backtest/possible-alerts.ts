@@ -1,7 +1,7 @@
 /** Works out which alerts a project's rules could raise for the last day's series, whatever their values are. */
 import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
-import type { ScriptVersion } from '../../../../member/api/backtest.ts';
-import type { ReachJob } from '../../../../member/api/trial.ts';
+import type { ScriptVersion } from '../../../contract/jobs/backtest.ts';
+import type { ReachJob } from '../../../contract/jobs/trial.ts';
 import { errorText } from '../../../../member/base/errors/error-text.ts';
 import { grouped } from '../../../../member/base/values/grouped.ts';
 import { ownOf } from '../../../../member/base/values/own-members.ts';

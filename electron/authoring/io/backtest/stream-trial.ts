@@ -1,6 +1,6 @@
 /** Tries the old and the new version of a stream task on the last day's points, for a plan. */
-import type { ScriptVersion } from '../../../../member/api/backtest.ts';
-import type { TaskTrial, TrialResult } from '../../../../member/api/trial.ts';
+import type { ScriptVersion } from '../../../contract/jobs/backtest.ts';
+import type { TaskTrial, TrialResult } from '../../../contract/jobs/trial.ts';
 import { ignoredRules } from '../../../contract/check-ignore.ts';
 import { nearest } from '../../../../member/base/text/nearest.ts';
 import type { Block } from '../../../../member/influx/block.ts';

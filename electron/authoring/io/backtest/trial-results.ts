@@ -1,5 +1,5 @@
 /** The results that all kinds of trials have. */
-import type { SkippedTrial, TrialFinding, TrialResult } from '../../../../member/api/trial.ts';
+import type { SkippedTrial, TrialFinding, TrialResult } from '../../../contract/jobs/trial.ts';
 import type { ScriptRun } from '../../backtest/script-run.ts';
 import type { ObservedRun } from '../../alert-drill/alert-facts.ts';
 

@@ -1,6 +1,6 @@
 /** Tries a plan's changes on the recent data in InfluxDB (plan-and-apply.md#trial-run). It only reads. */
-import type { ScriptVersion } from '../../../../member/api/backtest.ts';
-import type { AlertEvidence, SkippedTrial, TaskTrial, TrialJob, TrialResult } from '../../../../member/api/trial.ts';
+import type { ScriptVersion } from '../../../contract/jobs/backtest.ts';
+import type { AlertEvidence, SkippedTrial, TaskTrial, TrialJob, TrialResult } from '../../../contract/jobs/trial.ts';
 import { errorText } from '../../../../member/base/errors/error-text.ts';
 import { grouped } from '../../../../member/base/values/grouped.ts';
 import { localZone } from '../../../../member/base/time/time-zone.ts';

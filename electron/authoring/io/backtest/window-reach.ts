@@ -1,7 +1,7 @@
 /** Says which rules and hosts a maintenance window selects, and what looks wrong with that (project-files.md#maintenance-windows). */
 import { pattern, type Match } from '../../../../member/alerts/matchers/matching.ts';
 import { tagTermsOf, type TagTerm } from '../../../../member/alerts/matchers/tag-terms.ts';
-import type { ReachJob, WindowFinding } from '../../../../member/api/trial.ts';
+import type { ReachJob, WindowFinding } from '../../../contract/jobs/trial.ts';
 import { fewNames } from '../../../../member/base/text/few-names.ts';
 import { grouped } from '../../../../member/base/values/grouped.ts';
 import { ownOf } from '../../../../member/base/values/own-members.ts';

@@ -3,7 +3,7 @@
  * project to compare with gets the same points, which are read once.
  */
 import fs from 'node:fs';
-import type { BacktestNotice, ProjectJob } from '../../../../member/api/backtest.ts';
+import type { BacktestNotice, ProjectJob } from '../../../contract/jobs/backtest.ts';
 import type { ProjectFile } from '../../../../member/api/project.ts';
 import { errorText } from '../../../../member/base/errors/error-text.ts';
 import type { Block } from '../../../../member/influx/block.ts';

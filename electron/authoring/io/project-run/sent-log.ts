@@ -1,5 +1,5 @@
 /** Notes what a project's handlers send during one piece of a backtest, and finds what two versions send differently. */
-import type { HandlerFigures, SentDifference } from '../../../../member/api/backtest.ts';
+import type { HandlerFigures, SentDifference } from '../../../contract/jobs/backtest.ts';
 import { describeRequest } from '../../../../member/handlers/describe-request.ts';
 import { differingParts, hasOtherRecipient } from './handler-differences.ts';
 import type { Sent } from './project-run.ts';

@@ -14,7 +14,7 @@ import { QueryRejected } from '../backtest/influx-reader.ts';
 import { RecentPoints } from '../backtest/recent-points.ts';
 import type { Holder, Supplied } from './holder.ts';
 import { ruleBudget } from '../../../../member/base/rules/rule-view.ts';
-import type { ViewJob } from '../../../../member/api/rule-view.ts';
+import type { ViewJob } from '../../../contract/jobs/rule-view.ts';
 
 const longestReadMs = 5_000;
 /** More runs than the budget has queries are never read. */

@@ -4,7 +4,7 @@ import type { ScriptRun } from '../../backtest/script-run.ts';
 import { type PreparedScript } from '../../backtest/script-run.ts';
 import type { ReplayData } from '../../rule-view/see-rule.ts';
 import type { InfluxReader } from '../backtest/influx-reader.ts';
-import type { ViewJob } from '../../../../member/api/rule-view.ts';
+import type { ViewJob } from '../../../contract/jobs/rule-view.ts';
 
 /** The data for a replay, or else the answer that takes its place. */
 export type Supplied =

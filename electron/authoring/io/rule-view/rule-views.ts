@@ -1,6 +1,6 @@
 /** Answers the questions of the rules' views from InfluxDB. It only reads, and keeps the points of the latest views. */
 import { hasHiddenParts } from '../../../../member/api/hidden.ts';
-import type { ViewJob } from '../../../../member/api/rule-view.ts';
+import type { ViewJob } from '../../../contract/jobs/rule-view.ts';
 import { errorText } from '../../../../member/base/errors/error-text.ts';
 import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
 import { ruleBudget, type RuleVersion, type ViewAnswer } from '../../../../member/base/rules/rule-view.ts';

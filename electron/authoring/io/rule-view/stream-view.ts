@@ -13,7 +13,7 @@ import type { InfluxReader } from '../backtest/influx-reader.ts';
 import { AnswerTooLarge } from '../backtest/influx-reader.ts';
 import type { Holder, Supplied } from './holder.ts';
 import { KeptPoints, type Wish } from './kept-points.ts';
-import type { ViewJob } from '../../../../member/api/rule-view.ts';
+import type { ViewJob } from '../../../contract/jobs/rule-view.ts';
 
 /** What the user can agree to. */
 const mostAgreedPoints = 2_000_000;

@@ -1,7 +1,7 @@
 /** Replays a rule in the page's worker, on pasted lines, a test's data or a recording. */
 import { useEffect, useMemo, useState } from 'react';
 import { csvHintsOf, type CsvHints } from '../../../../electron/authoring/script-tests/csv-hints.ts';
-import type { ScriptVersion } from '../../../../member/api/backtest.ts';
+import type { ScriptVersion } from '../../../../electron/contract/jobs/backtest.ts';
 import type { ViewAnswer, ViewQuestion } from '../../../../member/base/rules/rule-view.ts';
 import type { WireValue } from '../../../../member/base/values/wire-value.ts';
 import { definePipeline } from '../../../../member/pipeline/define.ts';

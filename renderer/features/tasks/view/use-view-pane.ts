@@ -1,7 +1,7 @@
 /** The state of a rule's view: what the user has chosen, the replay, and the members' record. */
 import { useId, useMemo, useState } from 'react';
 import { levelRank } from '../../../../member/alerts/model/level.ts';
-import type { ScriptVersion } from '../../../../member/api/backtest.ts';
+import type { ScriptVersion } from '../../../../electron/contract/jobs/backtest.ts';
 import type { AlertName, RuleView, ViewGroup } from '../../../../member/base/rules/rule-view.ts';
 import { claimsOf, type Claim } from '../../../shared/rule-view/claims.ts';
 import type { RuleRecord } from '../../../shared/rule-view/record.ts';

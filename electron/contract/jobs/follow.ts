@@ -1,7 +1,7 @@
 /** What a copy that follows production asks of the program that reads InfluxDB, and what that reports (rollout.md). */
 import { z } from 'zod';
 import { backtestJob, type ScriptVersion } from './backtest.ts';
-import type { MeasurementName, TimedLines } from './lab-store.ts';
+import type { MeasurementName, TimedLines } from '../../../member/api/lab-store.ts';
 
 /** Added to each point's time. Otherwise a point would be too old for a short query when the lab gets it. */
 export const followDelayMs = 120_000;

@@ -1,6 +1,6 @@
 /** What the program that replays a rule for its view is asked. `base/rule-view.ts` has its answer. */
 import { z } from 'zod';
-import type { ViewAnswer } from '../base/rules/rule-view.ts';
+import type { ViewAnswer } from '../../../member/base/rules/rule-view.ts';
 import { backtestJob, scriptVersion } from './backtest.ts';
 
 const tags = z.record(z.string(), z.string());

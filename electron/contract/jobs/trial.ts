@@ -1,7 +1,7 @@
 /** What the program that tries a plan's changes on recent data is given, and what it answers (plan-and-apply.md#trial-run). */
 import { z } from 'zod';
 import { backtestJob, scriptVersion, type BacktestJob, type ScriptVersion } from './backtest.ts';
-import type { ProjectSilence } from './project.ts';
+import type { ProjectSilence } from '../../../member/api/project.ts';
 
 const taskTrial = z.object({
   draft: scriptVersion,
