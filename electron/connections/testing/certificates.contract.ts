@@ -24,7 +24,7 @@ export function testAuthority(name: string): TestAuthority {
       const { publicKey, privateKey } = newKey();
       return {
         cert: writeCertificate({ name: subject, publicKey, isAuthority: false }, issuer, lastYear),
-        key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
+        key: privateKey.export({ type: 'pkcs8', format: 'pem' }),
       };
     },
   };

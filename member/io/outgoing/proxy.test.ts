@@ -99,7 +99,7 @@ test('TLS uses a tunnel to the server, whose name is checked', async () => {
     { name: 'slack.example', publicKey, isAuthority: true },
     { name: 'slack.example', privateKey },
   );
-  const key = privateKey.export({ format: 'pem', type: 'pkcs8' }).toString();
+  const key = privateKey.export({ format: 'pem', type: 'pkcs8' });
   const server = createTlsServer({ key, cert: ca }, (request, response) => {
     request.resume().on('end', () => response.end(`told ${request.headers.host}`));
   });
@@ -130,7 +130,7 @@ test('the error names a proxy that refuses a tunnel', async () => {
 function identityOf(name: string): { key: string; cert: string } {
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const cert = writeCertificate({ name, publicKey, isAuthority: true }, { name, privateKey });
-  return { cert, key: privateKey.export({ format: 'pem', type: 'pkcs8' }).toString() };
+  return { cert, key: privateKey.export({ format: 'pem', type: 'pkcs8' }) };
 }
 
 test("an https proxy and the server behind it are checked against the system's authorities", async () => {

@@ -5,11 +5,11 @@ import { chartThresholds } from '../rule-view/chart-parts.ts';
 import { scriptOf } from './rule-script.ts';
 import { freshRule } from './rule.ts';
 
-test.for([
+test.each([
   [{}, ['crit 90', 'warn 80']],
   [{ hold: '5m' }, ['crit 90 for 5 min', 'warn 80 for 5 min']],
   [{ recovery: -2 }, ['crit 90', 'warn 80', 'OK -2']],
-])('the chart of a rule with %j has its lines', ([part, labels]) => {
+])('the chart of a rule with %j has its lines', (part, labels) => {
   const limits = { warn: { is: '>', value: 80 }, crit: { is: '>', value: 90 } };
   const script = scriptOf({ ...freshRule, measurement: 'm', field: 'v', take: 'point', limits, ...part });
   const draft = { task: 't', script, dbrps: [{ db: 'telegraf', rp: 'autogen' }], vars: {} };

@@ -228,13 +228,13 @@ describe('in the real engine', () => {
 
   const onlyCrit = (is, value) => ({ warn: { is, value: null }, crit: { is, value } });
 
-  test.for([
+  test.each([
     ['sum', { limits: onlyCrit('<', 15) }, () => 1],
     ['count', { limits: onlyCrit('!=', 20) }, () => 1],
     ['max', { limits: onlyCrit('<', 5) }, (second) => (second % 20 === 15 ? 9 : 1)],
     ['min', { limits: onlyCrit('>', 5) }, (second) => (second % 20 === 15 ? 1 : 9)],
     ['sum', { kind: 'relative', ago: '20s' }, () => 1],
-  ])('the %s of half a window raises no alert for %j', ([take, part, valueAt]) => {
+  ])('the %s of half a window raises no alert for %j', (take, part, valueAt) => {
     expect(firedBy({ ...cpu, take, over: '20s', every: '10s', ...part }, 90, valueAt)).toEqual([]);
   });
 
@@ -255,7 +255,7 @@ describe('in the real engine', () => {
   const above = { warn: { is: '>', value: 80 }, crit: { is: '>', value: 90 } };
   const band = { warn: { is: '<', value: 10 }, crit: { is: '>', value: 90 } };
 
-  test.for([
+  test.each([
     ['a short peak raises nothing', { hold: '2s' }, [95, 95, 50, 95, 95, 50], []],
     ['each level waits for itself', { hold: '2s' }, [85, 85, 95, 95, 95, 85, 50], ['2 W', '4 C', '5 W', '6 O']],
     [
@@ -267,7 +267,7 @@ describe('in the real engine', () => {
     ['a warning lasts until the recovery', { recovery: 70 }, [85, 75, 85, 71, 70, 75], ['0 W', '4 O']],
     ['so does a page', { recovery: 70 }, [95, 75, 85, 75, 60], ['0 C', '2 W', '4 O']],
     ['both', { hold: '1s', recovery: 30, limits: onlyCrit('<', 10) }, [5, 5, 20, 5, 29, 30], ['1 C', '5 O']],
-  ])('with a hold or a recovery threshold: %s', ([, part, values, expected]) => {
+  ])('with a hold or a recovery threshold: %s', (_, part, values, expected) => {
     const fired = firedBy({ ...cpu, take: 'point', limits: above, ...part }, values.length, (second) => values[second]);
     expect(fired.map(({ timeNs, level }) => `${(timeNs - startNs) / 1_000_000_000n} ${level[0]}`)).toEqual(expected);
   });

@@ -227,6 +227,6 @@ function issue({ key, days, ...subject }: Subject, authorityKey: KeyObject, nowM
 }
 
 const newKey = (): KeyObject => generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey;
-const pemOf = (key: KeyObject): string => key.export({ format: 'pem', type: 'pkcs8' }).toString();
+const pemOf = (key: KeyObject): string => key.export({ format: 'pem', type: 'pkcs8' });
 const publicKeyOf = (key: KeyObject): Buffer => createPublicKey(key).export({ format: 'der', type: 'spki' });
 const keyId = (key: KeyObject): Buffer => createHash('sha256').update(publicKeyOf(key)).digest().subarray(0, 20);
