@@ -31,7 +31,7 @@ const protocols = {
   nodemailer: 'nodemailer',
   mqtt: 'mqtt',
   'net-snmp': 'net-snmp',
-  'kafka-library': './member/io/outgoing/kafka-library.ts',
+  'kafka-library': './member/io/senders/kafka-library.ts',
   bcryptjs: 'bcryptjs',
 };
 const besideTheProgram = {

@@ -35,7 +35,7 @@ export const slowPaths = [
   'member/pipeline/testing/fuzz/fuzz.test.ts',
   'member/http/routes/pprof.test.ts',
   'member/io/log/audit-log.test.ts',
-  'member/io/outgoing/failing-services.test.ts',
+  'member/io/senders/failing-services.test.ts',
   'member/io/store/store-damage.test.ts',
   'member/tasks/too-much-work.test.ts',
   'member/tick/lambda/back-ends.test.ts',

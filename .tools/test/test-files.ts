@@ -22,7 +22,7 @@ const alsoSystem = new Set([
   // The product starts other programs.
   'electron/host/terminals.test.ts',
   'electron/connections/vendor-list.test.ts',
-  'member/io/outgoing/outgoing.test.ts',
+  'member/io/senders/outgoing.test.ts',
   // Needs Unix file modes.
   'electron/host/control/control.test.ts',
   // These wait for real timers on real sockets.

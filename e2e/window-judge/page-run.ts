@@ -1,8 +1,8 @@
 /** Runs all shapes on a simulated member, and keeps what its receiver, its record and its InfluxDB have at the end. */
 import type { HandlerSpec } from '../../member/alerts/model/event.ts';
 import { startOf } from '../../member/alerts/history/position.ts';
-import { PointStore } from '../../electron/authoring/select/point-store.ts';
-import { select } from '../../electron/authoring/select/select.ts';
+import { PointStore } from '../../electron/authoring/influxql-select/point-store.ts';
+import { select } from '../../electron/authoring/influxql-select/select.ts';
 import { present } from '../../member/base/errors/assert.ts';
 import { randomBelow, seededRandom } from '../../member/base/cores/random.ts';
 import { LineProtocolParser } from '../../member/influx/line-protocol/parse.ts';

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { InfluxReader } from '../authoring/io/backtest/influx-reader.ts';
 import { Connection } from '../../member/cli/client/connection.ts';
 import { createInfluxClient } from '../../member/io/influx/influx-client.ts';
-import { createHttpSender } from '../../member/io/outgoing/http-sender.ts';
+import { createHttpSender } from '../../member/io/senders/http-sender.ts';
 import { httpCall } from './http-call.ts';
 import { askInflux } from './subscriptions.ts';
 

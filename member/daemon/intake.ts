@@ -4,7 +4,7 @@ import { policiesFedBy } from '../pipeline/default-policy.ts';
 import { createDataNotices } from '../io/intake/data-notices.ts';
 import { Intake } from '../io/intake/intake.ts';
 import { WriteQueue } from '../io/intake/write-queue.ts';
-import { tableBytesLimit } from '../io/memory/heap.ts';
+import { tableBytesLimit } from '../io/heap/heap.ts';
 import { systemClock } from '../io/clock/system-clock.ts';
 import type { TaskRunner } from '../tasks/task-runner.ts';
 import type { Member } from './compose/member.ts';

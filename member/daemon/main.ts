@@ -16,7 +16,7 @@ import { freeze } from './freeze.ts';
 import { idleOptions } from './idle-options.ts';
 import { openLabChannel, type LabChannel } from './lab-channel.ts';
 import { keepPidFile } from './pid-file.ts';
-import { isHeapFull } from '../io/memory/heap.ts';
+import { isHeapFull } from '../io/heap/heap.ts';
 import { startProfiles } from '../io/profiling/profiles.ts';
 import { readRestrictions } from './restrictions.ts';
 import { runMember, type RunningDaemon } from './run-member.ts';

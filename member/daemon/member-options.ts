@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../base/errors/result.ts';
 import { readLimitedFile } from '../base/files/text-file.ts';
 import type { MemberConfig } from '../config/config.ts';
 import { lanSettings, type GossipSettings } from '../gossip/settings.ts';
-import { freeBytes, tableBytesLimit } from '../io/memory/heap.ts';
+import { freeBytes, tableBytesLimit } from '../io/heap/heap.ts';
 import { joinNameLookup } from '../io/network/join-name.ts';
 import type { MemberOptions } from './compose/member.ts';
 import { importedIds } from './imported-ids.ts';

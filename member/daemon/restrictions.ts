@@ -1,7 +1,7 @@
 /** The flags that limit what tasks and handlers may do. They are no options, so the API can't lift them. */
 import { ok, type Result } from '../base/errors/result.ts';
 import { handlerKind } from '../handlers/registry.ts';
-import { readBlacklist, type Blacklist } from '../io/outgoing/blacklist.ts';
+import { readBlacklist, type Blacklist } from '../io/senders/blacklist.ts';
 
 export interface Restrictions {
   readonly disabledHandlers: readonly string[];

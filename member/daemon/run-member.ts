@@ -23,7 +23,7 @@ import type { Router } from '../http/router.ts';
 import { refusingWrites } from '../http/routes/write.ts';
 import { AuditLog } from '../io/log/audit-log.ts';
 import type { Log } from '../io/log/log.ts';
-import { tableBytesLimit } from '../io/memory/heap.ts';
+import { tableBytesLimit } from '../io/heap/heap.ts';
 import { openStore, type DurableStore } from '../io/store/lmdb-store.ts';
 import { hasStore } from '../io/store/store-file.ts';
 import {

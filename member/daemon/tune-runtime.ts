@@ -4,7 +4,7 @@
  * `--no-memory-reducer-for-small-heaps` makes V8 reject all cached bytecode.
  */
 import { setFlagsFromString } from 'node:v8';
-import { isYoungGenerationChosen, watchCollections, watchHeap } from '../io/memory/heap.ts';
+import { isYoungGenerationChosen, watchCollections, watchHeap } from '../io/heap/heap.ts';
 
 /** V8 renames flags between versions, and prints an error for each one that it doesn't know. */
 export const runtimeFlags = [

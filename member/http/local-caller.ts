@@ -1,6 +1,6 @@
 /** Tells callers on this computer from all others. A member without logins serves only the former (rule D27). */
 import type { IncomingHttpHeaders } from 'node:http';
-import { isThisComputer } from '../io/outgoing/this-computer.ts';
+import { isThisComputer } from '../io/senders/this-computer.ts';
 
 export interface Caller {
   readonly headers: IncomingHttpHeaders;

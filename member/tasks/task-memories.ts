@@ -1,4 +1,4 @@
-/** The rows that tasks keep in the store across restarts. What they mean is up to `pipeline/memory/`. */
+/** The rows that tasks keep in the store across restarts. What they mean is up to `pipeline/task-state/`. */
 import { isObject } from '../base/values/shape.ts';
 import type { JsonValue, StoreRows, StoreWrite } from '../base/cores/store.ts';
 import type { MemoryPort } from '../pipeline/ports/live-task.ts';

@@ -13,7 +13,7 @@ import { failingNode } from '../preview/failing-node.ts';
 import { defaultLimits } from '../preview/input.ts';
 import type { PreviewAlert } from '../preview/outcome.ts';
 import { part } from '../preview/sample.ts';
-import { PointStore } from '../select/point-store.ts';
+import { PointStore } from '../influxql-select/point-store.ts';
 import { countFlow, type AlertFlow, type AlertPath } from './alert-path.ts';
 import type { Incident } from './incidents.ts';
 import { continueSeries, type Phases } from './made-up-points.ts';

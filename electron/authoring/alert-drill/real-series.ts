@@ -1,7 +1,7 @@
 /** Describes recent points as series that can go on as they are. */
 import { grouped } from '../../../member/base/values/grouped.ts';
 import { hasValue, type Block, type FieldType, type FieldValue } from '../../../member/influx/block.ts';
-import type { TableName } from '../select/table.ts';
+import type { TableName } from '../influxql-select/table.ts';
 
 export type Tags = Readonly<Record<string, string>>;
 

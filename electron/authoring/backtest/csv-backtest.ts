@@ -11,7 +11,7 @@ import { answersFromPoints } from '../preview/answers-from-points.ts';
 import { csvToLines } from '../script-tests/csv-data.ts';
 import { csvHintsOf } from '../script-tests/csv-hints.ts';
 import { missingColumns } from '../script-tests/missing-columns.ts';
-import { PointStore } from '../select/point-store.ts';
+import { PointStore } from '../influxql-select/point-store.ts';
 import { changesOf, Gaps, troublesOf, type VersionRun } from './run-report.ts';
 import { noBounds, prepareScript, ScriptRun, type PreparedScript } from './script-run.ts';
 

@@ -7,9 +7,9 @@ import { queryResultJson } from '../../../member/influx/result-json.ts';
 import type { PipelineDefinition } from '../../../member/pipeline/definition.ts';
 import { truncateNs } from '../../../member/pipeline/engine/times.ts';
 import { ScheduledQueryNode, type QuerySettings } from '../../../member/pipeline/nodes/query/scheduled-query.ts';
-import type { PointStore } from '../select/point-store.ts';
-import { select } from '../select/select.ts';
-import { compareTimes } from '../select/table.ts';
+import type { PointStore } from '../influxql-select/point-store.ts';
+import { select } from '../influxql-select/select.ts';
+import { compareTimes } from '../influxql-select/table.ts';
 
 export interface QueryAnswer {
   /** The index of the query node. */

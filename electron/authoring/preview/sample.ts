@@ -8,7 +8,7 @@ import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.t
 import type { QueriedBatch } from '../../../member/influx/queried-batch.ts';
 import type { PipelineDefinition } from '../../../member/pipeline/definition.ts';
 import type { Dbrp } from '../../../member/pipeline/task-types.ts';
-import { PointStore } from '../select/point-store.ts';
+import { PointStore } from '../influxql-select/point-store.ts';
 import { answersFromPoints } from './answers-from-points.ts';
 import type { PreviewLimits, PreviewWrite } from './input.ts';
 import type { PreviewNote } from './outcome.ts';

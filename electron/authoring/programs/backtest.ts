@@ -9,7 +9,7 @@ import { windowReach } from '../io/backtest/window-reach.ts';
 import { backtestProject } from '../io/project-run/backtest-project.ts';
 import { RuleViews } from '../io/rule-view/rule-views.ts';
 import { tuneRuntime } from '../../../member/daemon/tune-runtime.ts';
-import { systemAuthorities } from '../../../member/io/outgoing/authorities.ts';
+import { systemAuthorities } from '../../../member/io/senders/authorities.ts';
 import type { HostAdditions } from '../../contract/jobs.ts';
 import { serveJob, type JobHandlers } from './serve-job.ts';
 

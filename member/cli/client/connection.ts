@@ -8,7 +8,7 @@ import { basePath, pingPath } from '../../api/paths.ts';
 import { commandHeader, isRelay, originalHeader, relayedUrl } from '../../api/relay.ts';
 import { errorText } from '../../base/errors/error-text.ts';
 import { hideSent } from '../../base/secrets/hide-sent.ts';
-import { systemAuthorities } from '../../io/outgoing/authorities.ts';
+import { systemAuthorities } from '../../io/senders/authorities.ts';
 import { exit, failed, Failure, Unreachable } from './failure.ts';
 import { objectOf, objectsOf, type JsonObject } from './shape.ts';
 

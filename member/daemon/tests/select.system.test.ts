@@ -2,8 +2,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { queryResultJson } from '../../influx/result-json.ts';
-import { PointStore } from '../../../electron/authoring/select/point-store.ts';
-import { select } from '../../../electron/authoring/select/select.ts';
+import { PointStore } from '../../../electron/authoring/influxql-select/point-store.ts';
+import { select } from '../../../electron/authoring/influxql-select/select.ts';
 import { hasInfluxd, startInfluxd } from '../testing/influxd-process.ts';
 
 let seed = Number(process.env['SELECT_SEED'] ?? 1);

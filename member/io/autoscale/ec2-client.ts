@@ -1,6 +1,6 @@
 /** Reads and sets the capacity of AWS Auto Scaling groups using two Query API actions. The API returns XML. */
 import { err, ok, type Result } from '../../base/errors/result.ts';
-import type { HttpSender } from '../outgoing/http-sender.ts';
+import type { HttpSender } from '../senders/http-sender.ts';
 import { timeoutMs, type ScalingClient } from './scaling-client.ts';
 import { signAws } from './sign-aws.ts';
 

@@ -2,7 +2,7 @@
 import { type Result } from '../../base/errors/result.ts';
 import { isObject } from '../../base/values/shape.ts';
 import type { ScaledResource } from '../../pipeline/ports/node-ports.ts';
-import type { ClientTls, HttpSender, OutgoingOutcome } from '../outgoing/http-sender.ts';
+import type { ClientTls, HttpSender, OutgoingOutcome } from '../senders/http-sender.ts';
 
 export interface ScalingClient {
   replicas(resource: ScaledResource): Promise<Result<number, string>>;

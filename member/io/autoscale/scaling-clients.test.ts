@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { ScaledResource } from '../../pipeline/ports/node-ports.ts';
-import { createHttpSender, type HttpSender } from '../outgoing/http-sender.ts';
+import { createHttpSender, type HttpSender } from '../senders/http-sender.ts';
 import { createEc2Client } from './ec2-client.ts';
 import { createKubernetesClient } from './kubernetes-client.ts';
 import type { ScalingClient } from './scaling-client.ts';

@@ -8,8 +8,8 @@ import { createEc2Client } from './ec2-client.ts';
 import { createKubernetesClient } from './kubernetes-client.ts';
 import type { ScalingClient } from './scaling-client.ts';
 import { createSwarmClient } from './swarm-client.ts';
-import type { HttpSender } from '../outgoing/http-sender.ts';
-import { readTls, sslOptions } from '../outgoing/read-tls.ts';
+import type { HttpSender } from '../senders/http-sender.ts';
+import { readTls, sslOptions } from '../senders/read-tls.ts';
 import { systemClock } from '../clock/system-clock.ts';
 
 export interface ScalingClusters {

@@ -2,7 +2,7 @@
 import { err, ok, type Result } from '../../base/errors/result.ts';
 import { isObject } from '../../base/values/shape.ts';
 import { jsonObject } from '../documents/json-object.ts';
-import type { OutgoingOutcome } from '../outgoing/http-sender.ts';
+import type { OutgoingOutcome } from '../senders/http-sender.ts';
 import { askInTurn, below, textBelow, type ScalingClient, type ServersOptions } from './scaling-client.ts';
 
 interface Service {

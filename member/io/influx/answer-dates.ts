@@ -1,6 +1,6 @@
 /** Reads InfluxDB's clock from the `Date` header of its answers (rule D45). */
 import type { ClockReading } from '../../cluster/cluster-time.ts';
-import type { HttpSender } from '../outgoing/http-sender.ts';
+import type { HttpSender } from '../senders/http-sender.ts';
 import { systemClock } from '../clock/system-clock.ts';
 
 /** The header has only whole seconds. */

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test, vi } from 'vitest';
-import { createHttpSender } from '../outgoing/http-sender.ts';
+import { createHttpSender } from '../senders/http-sender.ts';
 import { until } from '../testing/until.ts';
 import { streamAnswer } from './answer-stream.ts';
 import { createInfluxClient, type InfluxClient } from './influx-client.ts';

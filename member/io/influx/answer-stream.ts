@@ -7,7 +7,7 @@ import {
   withDocumentLines,
 } from '../../base/influx/answer-documents.ts';
 import type { AnswerReceiver } from '../../pipeline/environment.ts';
-import type { HttpSender, OutgoingRequest } from '../outgoing/http-sender.ts';
+import type { HttpSender, OutgoingRequest } from '../senders/http-sender.ts';
 
 export interface AnswerStreamOptions {
   readonly sender: HttpSender;

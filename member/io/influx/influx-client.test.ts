@@ -1,6 +1,6 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { HttpSender, OutgoingRequest } from '../outgoing/http-sender.ts';
+import type { HttpSender, OutgoingRequest } from '../senders/http-sender.ts';
 import { systemClock } from '../clock/system-clock.ts';
 import { createInfluxClient } from './influx-client.ts';
 import { influxAuthorization } from './influx-login.ts';

@@ -10,8 +10,8 @@ import { isObject } from '../../base/values/shape.ts';
 import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { TlsOptions } from '../../handlers/ports.ts';
 import { jsonObject } from '../documents/json-object.ts';
-import type { ClientTls, HttpSender, OutgoingOutcome, OutgoingRequest } from '../outgoing/http-sender.ts';
-import { readTls } from '../outgoing/read-tls.ts';
+import type { ClientTls, HttpSender, OutgoingOutcome, OutgoingRequest } from '../senders/http-sender.ts';
+import { readTls } from '../senders/read-tls.ts';
 import { systemClock } from '../clock/system-clock.ts';
 
 export interface InfluxSettings {

@@ -8,7 +8,7 @@ import type { Result } from '../../base/errors/result.ts';
 import { warning, type Warning } from '../../health/warnings/warning.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import { builtInInfluxUrl } from '../../config/schema/core.ts';
-import type { InfluxClusters } from '../outgoing/outgoing-ports.ts';
+import type { InfluxClusters } from '../senders/outgoing-ports.ts';
 import { formatHostPort, isLoopback } from '../network/listen-address.ts';
 import { subscriber } from '../logins/credentials.ts';
 import { watchReachability, type ReachabilityWatch } from './reachability.ts';

@@ -5,8 +5,8 @@
 import { maskedText } from '../../base/secrets/find-secrets.ts';
 import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { SideloadFiles, SideloadPort } from '../../pipeline/ports/node-ports.ts';
-import type { HttpSender } from '../outgoing/http-sender.ts';
-import type { Endpoint } from '../outgoing/outgoing-ports.ts';
+import type { HttpSender } from '../senders/http-sender.ts';
+import type { Endpoint } from '../senders/outgoing-ports.ts';
 import { readFiles } from './read-values.ts';
 
 type Target = Pick<Endpoint, 'url' | 'headers'>;

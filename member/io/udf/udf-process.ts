@@ -6,7 +6,7 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { ok, type Result } from '../../base/errors/result.ts';
 import type { UdfFunction } from '../../config/config.ts';
 import type { UdfReceiver } from '../../pipeline/ports/udf-port.ts';
-import { endText, killProgram, startProgram } from '../outgoing/command-runner.ts';
+import { endText, killProgram, startProgram } from '../senders/command-runner.ts';
 import { LineSplitter } from './line-splitter.ts';
 import { goReason, OpenUdf, type UdfEnds } from './open-udf.ts';
 

@@ -1,5 +1,5 @@
 /**
- * What a running node sees of its saved state and its warm-up (rule D32). `memory/` implements these, and gives them to
+ * What a running node sees of its saved state and its warm-up (rule D32). `task-state/` implements these, and gives them to
  * the nodes of a live task. A `group` is the group's number in this run, and a `time` is that of the data, in seconds.
  */
 import type { Millis } from '../../base/time/deadline.ts';

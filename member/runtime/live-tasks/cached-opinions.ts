@@ -6,8 +6,8 @@ import type { Opinion, Question } from '../../alerts/publishing/opinions.ts';
 import type { Millis } from '../../base/time/deadline.ts';
 import { grouped } from '../../base/values/grouped.ts';
 import type { ClockPort } from '../ports.ts';
-import { askAll, type OpinionPeers } from '../questions/opinion-peers.ts';
-import { getOpinions } from '../questions/questions.ts';
+import { askAll, type OpinionPeers } from '../peer-questions/opinion-peers.ts';
+import { getOpinions } from '../peer-questions/questions.ts';
 import { mostQuestions } from './second-opinions.ts';
 
 export interface CachedOpinionsOptions<Verdict> {

@@ -9,7 +9,7 @@ import type { Opinion, Question } from '../../alerts/publishing/opinions.ts';
 import { questionAbout } from '../live-tasks/alert-outlooks.ts';
 import { CachedOpinions } from '../live-tasks/cached-opinions.ts';
 import type { ClockPort } from '../ports.ts';
-import type { OpinionPeers } from '../questions/opinion-peers.ts';
+import type { OpinionPeers } from '../peer-questions/opinion-peers.ts';
 
 /** A member that has not answered by then has no objection. */
 const timeoutMs = 2_000;

@@ -16,7 +16,7 @@ import type { Millis } from '../../base/time/deadline.ts';
 import { remembered } from '../../base/values/remembered.ts';
 import type { AlertsLink } from '../links/alerts-link.ts';
 import type { ClockPort, Timer } from '../ports.ts';
-import type { OpinionPeers } from '../questions/opinion-peers.ts';
+import type { OpinionPeers } from '../peer-questions/opinion-peers.ts';
 import { HandlerWatch } from './handler-watch.ts';
 import { maySend, type Rules } from './may-send.ts';
 import { NewerLevels } from './newer-levels.ts';

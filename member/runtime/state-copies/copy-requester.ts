@@ -10,8 +10,8 @@ import type { Source } from '../../alerts/publishing/opinions.ts';
 import type { Millis } from '../../base/time/deadline.ts';
 import type { MemberId } from '../../base/cluster/ids.ts';
 import type { TakeResult } from '../../pipeline/ports/attached-run.ts';
-import { askOne, type OpinionPeers } from '../questions/opinion-peers.ts';
-import { getCopyOffers, getCopyPage } from '../questions/questions.ts';
+import { askOne, type OpinionPeers } from '../peer-questions/opinion-peers.ts';
+import { getCopyOffers, getCopyPage } from '../peer-questions/questions.ts';
 import type { ClockPort, Timer } from '../ports.ts';
 import { sameAgeMs, type Donor, type WantedCopy } from './wanted-copy.ts';
 

@@ -4,7 +4,7 @@ import { criticalEvent as event } from '../../io/testing/critical-event.ts';
 import { loadConfig } from '../../config/config.ts';
 import { createLog } from '../../io/log/log.ts';
 import { createAlertHandlers } from './alert-handlers.ts';
-import type { HttpSender, OutgoingRequest } from '../../io/outgoing/http-sender.ts';
+import type { HttpSender, OutgoingRequest } from '../../io/senders/http-sender.ts';
 
 test("a stored event that is handled while the member starts is sent with the member's ID, and so are later ones", async () => {
   const loaded = loadConfig({ file: '', dataDirWithoutFile: '/data', environment: {}, flags: {} });

@@ -14,9 +14,9 @@ import { matchFailure } from '../../handlers/check/handler-traps.ts';
 import { MatchOutcome } from '../../handlers/check/match-outcome.ts';
 import { compileMatch } from '../../handlers/match.ts';
 import type { Logger } from '../../io/log/log.ts';
-import { createHandlerPorts } from '../../io/outgoing/handler-ports.ts';
-import type { HttpSender } from '../../io/outgoing/http-sender.ts';
-import { inboxOf, readEndpoint, texts } from '../../io/outgoing/outgoing-ports.ts';
+import { createHandlerPorts } from '../../io/senders/handler-ports.ts';
+import type { HttpSender } from '../../io/senders/http-sender.ts';
+import { inboxOf, readEndpoint, texts } from '../../io/senders/outgoing-ports.ts';
 import { systemClock } from '../../io/clock/system-clock.ts';
 import { placeFinder } from './places.ts';
 

@@ -5,7 +5,7 @@ import type { MemberConfig } from '../../config/config.ts';
 import { hostsOf } from '../../handlers/describe-request.ts';
 import type { HandlerRunner } from '../../handlers/handlers.ts';
 import type { OutgoingRequest } from '../../handlers/ports.ts';
-import { isThisComputer } from '../../io/outgoing/this-computer.ts';
+import { isThisComputer } from '../../io/senders/this-computer.ts';
 
 /** `localhost` and `127.0.0.1` reach the same server, so a port on this computer identifies it. */
 function serverOf(text: string): string | undefined {

@@ -9,7 +9,7 @@ import type { ScalingSystem } from '../../pipeline/ports/node-ports.ts';
 import type { TestDefaults } from './service-test-options.ts';
 import { plainObject } from '../../base/values/wire-value.ts';
 import type { AlertHandlers } from '../handlers/alert-handlers.ts';
-import type { InfluxClusters } from '../../io/outgoing/outgoing-ports.ts';
+import type { InfluxClusters } from '../../io/senders/outgoing-ports.ts';
 import type { ScalingClusters } from '../../io/autoscale/scaling-clusters.ts';
 
 export interface ServiceTestApi {

@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { watchHeap } from '../../io/memory/heap.ts';
+import { watchHeap } from '../../io/heap/heap.ts';
 import { MemoryLimiter } from './memory-limiter.ts';
 
-vi.mock('../../io/memory/heap.ts', () => ({ watchHeap: vi.fn() }));
+vi.mock('../../io/heap/heap.ts', () => ({ watchHeap: vi.fn() }));
 
 afterEach(() => {
   vi.unstubAllGlobals();

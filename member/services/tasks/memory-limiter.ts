@@ -8,7 +8,7 @@ import { warning, type Warning } from '../../health/warnings/warning.ts';
 import { stoppedForMemory } from '../../base/cores/work.ts';
 import type { TaskSize } from '../../tasks/task-runner.ts';
 import type { TaskService } from '../tasks/task-service.ts';
-import { watchHeap } from '../../io/memory/heap.ts';
+import { watchHeap } from '../../io/heap/heap.ts';
 
 const advice =
   'Group by tags with fewer values, keep fewer points in windows and joins, or give Node more memory with NODE_OPTIONS=--max-old-space-size';

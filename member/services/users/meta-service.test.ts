@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { ok } from '../../base/errors/result.ts';
-import { createHttpSender } from '../../io/outgoing/http-sender.ts';
+import { createHttpSender } from '../../io/senders/http-sender.ts';
 import { freePorts } from '../../io/testing/free-ports.ts';
 import { verifyToken } from '../../io/logins/jwt.ts';
 import { openMetaService, type MetaSettings } from './meta-service.ts';

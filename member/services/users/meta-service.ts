@@ -5,8 +5,8 @@
 import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { TlsOptions } from '../../handlers/ports.ts';
 import { basicAuthorization } from '../../io/network/basic-auth.ts';
-import type { HttpSender } from '../../io/outgoing/http-sender.ts';
-import { readTls } from '../../io/outgoing/read-tls.ts';
+import type { HttpSender } from '../../io/senders/http-sender.ts';
+import { readTls } from '../../io/senders/read-tls.ts';
 import { systemClock } from '../../io/clock/system-clock.ts';
 import { signToken } from '../../io/logins/jwt.ts';
 import { joined, readUsers, rolePermissions, type UserSource } from './user-source.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import type { Logger } from '../../io/log/log.ts';
-import type { HttpSender } from '../../io/outgoing/http-sender.ts';
+import type { HttpSender } from '../../io/senders/http-sender.ts';
 import type { EnduringStore } from '../../io/store/enduring-store.ts';
 import type { DurableStore } from '../../io/store/lmdb-store.ts';
 import { createAdmission, type Admission } from './admission.ts';

@@ -15,7 +15,7 @@ import { runsOf, type WriteBody } from '../../../../member/influx/block.ts';
 import { noPoints, siftWrite } from '../../../../member/influx/line-protocol/bad-lines.ts';
 import { LineProtocolParser } from '../../../../member/influx/line-protocol/parse.ts';
 import { formatRow } from '../../../../member/influx/line-protocol/write.ts';
-import { PointStore } from '../../select/point-store.ts';
+import { PointStore } from '../../influxql-select/point-store.ts';
 import { Databases } from './databases.ts';
 import { answerQuery } from './query.ts';
 import { isOpenToAll, statementsIn } from './statements.ts';

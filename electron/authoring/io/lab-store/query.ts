@@ -7,10 +7,10 @@ import { invalidDuration, tokensOf } from '../../../../member/influx/influxql/to
 import { precisionNs, precisionOf } from '../../../../member/influx/line-protocol/scan-time.ts';
 import { rowJson } from '../../../../member/influx/result-json.ts';
 import type { ResultRow } from '../../../../member/influx/result.ts';
-import type { PointStore } from '../../select/point-store.ts';
-import { selectInSteps } from '../../select/select.ts';
-import type { TableName } from '../../select/table.ts';
-import { WorkLimit } from '../../select/work-limit.ts';
+import type { PointStore } from '../../influxql-select/point-store.ts';
+import { selectInSteps } from '../../influxql-select/select.ts';
+import type { TableName } from '../../influxql-select/table.ts';
+import { WorkLimit } from '../../influxql-select/work-limit.ts';
 import type { Databases } from './databases.ts';
 import { isOpenToAll, statementsIn, withParameters, type Listing, type Statement } from './statements.ts';
 

@@ -1,7 +1,7 @@
 /** Turns stored points back into line protocol. */
 import type { LatestPoint, StoreMessage, TimedLines } from '../../../../member/api/lab-store.ts';
 import { formatField, formatKey } from '../../../../member/influx/line-protocol/write.ts';
-import { compareTimes, indexOf, type Series, type Table } from '../../select/table.ts';
+import { compareTimes, indexOf, type Series, type Table } from '../../influxql-select/table.ts';
 
 /** Far below a member's limit for one write, which added times could otherwise exceed. */
 const pieceLength = 1_000_000;

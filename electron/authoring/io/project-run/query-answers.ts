@@ -5,7 +5,7 @@ import type { QueriedBatch } from '../../../../member/influx/queried-batch.ts';
 import { ScheduledQueryNode } from '../../../../member/pipeline/nodes/query/scheduled-query.ts';
 import { answersFromPoints } from '../../preview/answers-from-points.ts';
 import { readRecorded } from '../../preview/sample.ts';
-import { PointStore } from '../../select/point-store.ts';
+import { PointStore } from '../../influxql-select/point-store.ts';
 import type { RunnableTask } from '../project/runnable-project.ts';
 import type { ProjectTestContent } from '../script-tests/test-folder.ts';
 import type { ProjectTest } from '../../script-tests/project-test.ts';

@@ -6,8 +6,8 @@ import { text } from 'node:stream/consumers';
 import { statementsIn } from '../../../../../member/influx/influxql/tokens.ts';
 import { LineProtocolParser } from '../../../../../member/influx/line-protocol/parse.ts';
 import { queryResultJson } from '../../../../../member/influx/result-json.ts';
-import { PointStore } from '../../../select/point-store.ts';
-import { select } from '../../../select/select.ts';
+import { PointStore } from '../../../influxql-select/point-store.ts';
+import { select } from '../../../influxql-select/select.ts';
 import { InfluxReader } from '../influx-reader.ts';
 
 const typeNames = { int: 'integer', float: 'float', string: 'string', bool: 'boolean' };
