@@ -16,6 +16,8 @@ export const memberDuties = z.object({
       'warm-at-ms': z.number().nullish(),
       /** Whether another member can copy all the state that the task needs from this one. */
       'gives-copy': z.boolean().optional(),
+      /** After a start: for how much longer the task's windows may lack Telegraf's points. Members of 0.11.0 don't say. */
+      'settles-in-ms': z.number().optional(),
     }),
   ),
   handlers: z.array(

@@ -54,6 +54,33 @@ test('a restarted member is warm at once, and ready after its second copy', asyn
   expect(tasks.notReadyReasons()).toEqual([]);
 });
 
+test('a restarted member settles two minutes after its start, although it is ready sooner', async () => {
+  const bench = await openFed({ t: windowed, plain: `${from}|alert().crit(lambda: FALSE)${byHost}` });
+  await bench.restart();
+  const { tasks } = bench.cluster.member(0);
+
+  await bench.feed(115, { a: 1 });
+  expect(tasks.notReadyReasons()).toEqual([]);
+  expect(tasks.settlesInMs('t')).toBeGreaterThan(0);
+  expect(tasks.settlesInMs('plain')).toBe(0);
+
+  await bench.feed(5, { a: 1 });
+  expect(tasks.settlesInMs('t')).toBe(0);
+});
+
+test('a pause in the writes does not begin that wait again', async () => {
+  const bench = await openFed();
+  await bench.feed(90, { a: 1 });
+  await bench.feed(15, { a: 1 }, [1]);
+  expect(bench.cluster.member(0).tasks.settlesInMs('t')).toBe(0);
+});
+
+test('a member that gets its points through InfluxDB need not settle', async () => {
+  const bench = await TaskBench.open(2, { t: windowed });
+  await bench.feed(5, { a: 1 });
+  expect(bench.cluster.member(0).tasks.settlesInMs('t')).toBe(0);
+});
+
 test('a task that is rolled out member by member keeps no member unready until its second copy', async () => {
   const bench = await openFed({ other: windowed });
   bench.cluster.define('t', windowed, [1]);

@@ -14,7 +14,7 @@ import { inList, isTrouble, withVerb, type Problem } from './problem.ts';
 import { isAboutUnwired } from './reported-problems.ts';
 import { tasksOnlyOn, workingTasks } from './server-problems.ts';
 import { verdictOf } from './verdict.ts';
-import { warmUpOutlook } from './warm-up-outlook.ts';
+import { settlingLosses, warmUpOutlook } from './warm-up-outlook.ts';
 
 /** A topic whose alerts another member would send, and how late the first ones could be. */
 export interface Takeover {
@@ -131,6 +131,7 @@ export function outlookOf(member: string, cluster: Cluster, allDuties: AllDuties
     losses.push('No other member of its cluster is responding.');
   } else {
     losses.push(...taskLosses(duties, [...peerDuties.values()]), ...warmUp.losses);
+    losses.push(...settlingLosses(duties, peerDuties));
     if (lostHandlers.length > 0) losses.push(lostHandlersText(lostHandlers));
     if (unready.length > 0) losses.push(`${withVerb(unready, 'is', 'are')} not ready.`);
   }

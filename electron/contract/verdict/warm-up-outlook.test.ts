@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { warmUpOutlook } from './warm-up-outlook.ts';
+import { settlingLosses, warmUpOutlook } from './warm-up-outlook.ts';
 
 const running = (task: object) => ({ tasks: [{ id: 'load', fed: true, groups: [], ...task }] });
 const warm = running({ 'warm-at-ms': null, 'gives-copy': true });
@@ -26,4 +26,22 @@ test('a warm member with other hosts is no stand-in', () => {
   const watching = (groups: number[]) => running({ ...warm.tasks[0], groups });
   expect(warmUpOutlook(watching([1, 2]), [cold(9), watching([3])]).losses).toEqual(named);
   expect(warmUpOutlook(watching([1, 2]), [cold(9), watching([2, 1])]).losses).toEqual([]);
+});
+
+const settling = (ms: number, task = {}) => running({ 'settles-in-ms': ms, ...task });
+const peers = (duties: object) => new Map(Object.entries(duties));
+
+test('names the peers that Telegraf may still owe points, and the longest wait', () => {
+  expect(settlingLosses(warm, peers({ b: settling(84_200), c: settling(0), d: settling(1) }))).toEqual([
+    "b and d have only just begun to read Telegraf's points, so a rule with a window could miss a short fault. Wait another 1 min 25 s.",
+  ]);
+});
+
+test.each([
+  ['has settled', settling(0)],
+  ['is of 0.11.0, and does not say', warm],
+  ['watches other hosts', settling(60_000, { groups: [2] })],
+  ['runs only other rules', settling(60_000, { id: 'other' })],
+])('asks for no wait if the peer %s', (_, peer) => {
+  expect(settlingLosses(settling(60_000, { groups: [1] }), peers({ b: peer }))).toEqual([]);
 });

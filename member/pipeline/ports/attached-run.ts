@@ -79,6 +79,8 @@ export interface AttachedAlert extends NodeTopics {
   readonly name: string;
   /** The services that had `global = true` when the task started. */
   readonly globals: readonly string[];
+  /** Whether there is a `window` above the node. */
+  readonly hasWindow: boolean;
   isCritical(): boolean;
   opinion(question: Question): Opinion;
   /** When the node can no longer end this group's alert, unless more data arrives. */

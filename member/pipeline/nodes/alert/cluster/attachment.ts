@@ -21,6 +21,7 @@ export function attachmentOf(scope: AlertScope, { groups, events, globals, tagNa
     name: context.name,
     globals,
     tagNames,
+    hasWindow: scope.traits.windowMs !== null,
     isCritical: () => [...states.values()].some(({ published }) => published.sent === critical),
     opinion: (question) => opinionOf(scope, groups, question),
     absentMs: (group) => groups.find(group)?.data.absentMs ?? never,
