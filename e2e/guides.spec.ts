@@ -171,7 +171,7 @@ test('the guides about one member print what they show', async ({ shell, member 
   await deployRules(shell, api);
   await shell.play('upgrading.md');
   await fillDisk(shell, api, 'web-01');
-  await shell.play('reliability.md');
+  await shell.play('../reference/delivery-guarantees.md');
   await shell.play('troubleshooting.md');
 });
 

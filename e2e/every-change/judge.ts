@@ -138,7 +138,7 @@ function* endedWhileFailing(course: Course, pages: readonly Page[]): Generator<s
   const isRunning = to.status === 'enabled' && (!user.hasStopped || course.from.status === 'enabled');
   if (!isRunning || isTold || excused.some(({ why }) => why === 'refused')) return;
 
-  // The rollback of a move can lose a silenced alert behind `publish` (rare-cases.md#while-a-rule-changes).
+  // The rollback of a move can lose a silenced alert behind `publish` (delivery-guarantees.md#while-a-rule-changes).
   const { change, wiring } = course.cell;
   const isRolledBack = said.some((text) => /has been (restored|taken back)/.test(text));
   if (change === 'topic' && wiring.route === 'publish' && wiring.isSilenced && isRolledBack) return;
@@ -158,7 +158,7 @@ function isOwed({ cell, site, from, to, user, excused }: Course, { host, fromMs 
   const runsInTheEnd = user.hasStopped ? runs : to.status === 'enabled';
   if (host === 'steady') return runsInTheEnd && !excused.some(({ why }) => why === 'refused');
 
-  // Only the app clears what a name has left in a shared script topic (rare-cases.md#while-a-rule-changes).
+  // Only the app clears what a name has left in a shared script topic (delivery-guarantees.md#while-a-rule-changes).
   const inheritsLevel = cell.wiring.route === 'script' && cell.wiring.isShared && cell.change === 'rename back';
   if (host === 'relapsing') return runsInTheEnd && !(inheritsLevel && cell.client !== 'intent');
   if (!host.startsWith('job')) return host !== 'shared';
@@ -219,7 +219,7 @@ function* judgeIncident(course: Course, name: string, told: readonly Page[]): Ge
   if (isOpen && !isNamed && !isAccepted && !excused.some(({ why }) => why === 'refused')) yield `${name} is still open`;
 }
 
-/** Whether this is one of the alerts that a client can't know to be left behind (rare-cases.md#while-a-rule-changes). */
+/** Whether this is one of the alerts that a client can't know to be left behind (delivery-guarantees.md#while-a-rule-changes). */
 function isBeyondClient(course: Course, host: string): boolean {
   const { change, client, wiring, interruption } = course.cell;
   const { knows } = clients[client];
@@ -256,7 +256,7 @@ function* missedAfterClear({ cell, site, to, user, clearedAtMs }: Course, pages:
   // The play doesn't know which alert to clear then.
   if (user.hasStopped) return;
 
-  // If the alert returns before its group has sent the OK, the pager still shows it (rare-cases.md#while-a-rule-changes).
+  // If the alert returns before its group has sent the OK, the pager still shows it (delivery-guarantees.md#while-a-rule-changes).
   const ofNewTopic = pages.filter(({ event }) => event.id.startsWith(`${to.topic}:`));
   const last = ofNewTopic.findLast((page) => hostsOf(page).includes('steady') && site.isFailing('steady', page.atMs));
   if (cell.wiring.route === 'group' && last?.url === to.url && isPageFor(last, 'steady')) return;

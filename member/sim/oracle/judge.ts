@@ -86,7 +86,7 @@ function sharedIdProblems({ plan, cluster, reference }: Run): readonly string[] 
 }
 
 /**
- * After a clear of an ID that two tasks share, either may take over the other's level ("False OK" in delivery-guarantees.md).
+ * After a clear of an ID that two tasks share, either may take over the other's level ("Shared IDs" in delivery-guarantees.md).
  * Which task says what is then open, but nothing may be invented or sent twice.
  */
 function problemOf(story: Story, all: readonly Check[], run: Run): string | undefined {
@@ -267,7 +267,7 @@ function isRefilled({ task }: Story, { actions, faults }: Plan): boolean {
   return isEdited && ['window', 'longWindow'].includes(task);
 }
 
-/** "Duplicated" in rare-cases.md: to a deadman, the backlog of a member that was stopped during a clear is new data. */
+/** "Rarely duplicated" in delivery-guarantees.md: to a deadman, the backlog of a member that was stopped during a clear is new data. */
 function isRevived({ task, id }: Story, { actions, faults }: Plan): boolean {
   const isStopped = (second: number): boolean =>
     faults.some(({ kind, from, to }) => kind === 'stop' && from <= second && second < to);
@@ -333,7 +333,7 @@ function hasNoLastingFalseOk({ handler, id, task, told, expected }: Story, { pla
   return undefined;
 }
 
-/** "Late" in rare-cases.md: a silence was ended on a member that is out of reach, so the others still obey it. */
+/** "Rarely late" in delivery-guarantees.md: a silence was ended on a member that is out of reach, so the others still obey it. */
 function isSilenceKept({ faults, actions, good }: Plan, second: number): boolean {
   const away = faults.find(
     ({ kind, member, from, to }) => member === good && outages.includes(kind) && from <= second && second < to,
