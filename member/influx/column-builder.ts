@@ -1,4 +1,5 @@
 import { grown } from '../base/values/grown.ts';
+import { float64s } from '../base/values/short-arrays.ts';
 import type { FieldType, FieldValue } from './block.ts';
 
 /**
@@ -21,7 +22,7 @@ export class ColumnBuilder<Type extends string = FieldType> {
   constructor(type: Type, capacity: number) {
     this.type = type;
     this.filler = type === 'string' ? '' : type === 'bool' ? false : 0;
-    if (this.filler === 0) this.numbers = new Float64Array(capacity);
+    if (this.filler === 0) this.numbers = float64s(capacity);
     else this.cells = [];
   }
 

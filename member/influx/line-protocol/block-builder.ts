@@ -1,5 +1,6 @@
 import { assert } from '../../base/errors/assert.ts';
 import { grown } from '../../base/values/grown.ts';
+import { float64s, int32s, uint32s } from '../../base/values/short-arrays.ts';
 import { leastDensity, type Block, type Field, type FieldType } from '../block.ts';
 import { ColumnBuilder } from '../column-builder.ts';
 import type { TagTable } from '../tag-table.ts';
@@ -64,9 +65,9 @@ export class BlockBuilder {
     this.capacity = capacity;
     this.reviewRows = isSparse ? sparseRows : firstReviewRows;
     this.allowance = allowance;
-    this.seconds = new Float64Array(capacity);
-    this.nanos = new Int32Array(capacity);
-    this.tagIds = new Uint32Array(capacity);
+    this.seconds = float64s(capacity);
+    this.nanos = int32s(capacity);
+    this.tagIds = uint32s(capacity);
   }
 
   /**

@@ -2,6 +2,7 @@ import { utf8Length } from '../../base/bytes/utf8.ts';
 import { grown } from '../../base/values/grown.ts';
 import { areSame, hashOf, viewOf } from './same-bytes.ts';
 import type { SeriesTable } from './series-table.ts';
+import { escaped } from './write.ts';
 
 /** The name of a field in a measurement. It is also stored as bytes, so the parser can compare it quickly. */
 export interface KnownField {
@@ -58,7 +59,7 @@ export class Measurement {
   addField(name: string): number {
     const index = this.fields.length;
     const start = this.usedBytes;
-    if (plainName.test(name)) this.keepBytes(name.replaceAll(/[ ,=]/g, '\\$&'));
+    if (plainName.test(name)) this.keepBytes(escaped(name, /[ ,=]/g));
     this.fields.push({ name, start, length: this.usedBytes - start });
     this.indexes.set(name, index);
     if (4 * this.fields.length > this.slots.length) {

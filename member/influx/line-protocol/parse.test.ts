@@ -380,6 +380,7 @@ describe('the fast reader gives the same results as the complete one', () => {
 
   test.for([
     'm,a=1,ab=2,b=3 v=15.093066022591781,s="x y",b=t,i=-922337203685477580i,u=7u 1700000000\n',
+    `${String.raw`m\ \,\=,b\=\,=\ x\=,a\ =y\,,a=z v=1 1`}\n`,
     `${String.raw`m a\ b\,=1,\=c\ ="C:\\x \"y\" \z",d\\=2 1`}\n`,
   ])('for a line like %j with a few wrong bytes, whether or not it is read', async (usual) => {
     const edit = fc.tuple(fc.nat(usual.length), fc.nat(1), fc.constantFrom('', ...' ,="\\\n\r\t.-#09abeiu'.split('')));
@@ -395,7 +396,7 @@ describe('the fast reader gives the same results as the complete one', () => {
     );
   });
 
-  test('for long numbers, also those that lie halfway between two doubles', () => {
+  test('for long numbers, also those that lie halfway between two doubles', async () => {
     const withDot = (digits: bigint, decimals: number): string => {
       const text = String(digits).padStart(decimals + 1, '0');
       return `${text.slice(0, text.length - decimals)}.${text.slice(text.length - decimals)}`;
@@ -408,10 +409,9 @@ describe('the fast reader gives the same results as the complete one', () => {
         .map(([mantissa, shift, off]) => withDot((2n * mantissa + 1n) * 5n ** BigInt(shift) + off, shift)),
     );
     const integer = fc.oneof(fc.bigInt(0n, 2n ** 63n - 1n), fc.bigInt(2n ** 53n - 3n, 2n ** 53n + 3n));
-    const body = fc
-      .sample(fc.tuple(fc.constantFrom('', '-'), number, integer), { numRuns: 5_000, seed: 1, unbiased: true })
-      .map(([sign, float, int]) => `m f=${sign}${float},i=${sign}${int}i 1`)
-      .join('\n');
+    const pair = fc.noBias(fc.tuple(fc.constantFrom('', '-'), number, integer));
+    const pairs = await fc.sample(pair, { numRuns: 5_000, seed: 1 });
+    const body = pairs.map(([sign, float, int]) => `m f=${sign}${float},i=${sign}${int}i 1`).join('\n');
     expect(parsed(body)).toHaveLength(5_000);
     expect(parsed(body)).toEqual(reference(body, 'n'));
   });

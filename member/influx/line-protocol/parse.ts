@@ -31,7 +31,7 @@ import {
 import { LineCursor } from './line-cursor.ts';
 import type { Measurement } from './measurement.ts';
 import { hashOf } from './same-bytes.ts';
-import { lineEnd, scanLine, unescapeName } from './scan-line.ts';
+import { lineEnd, scanLine, unescapeName, unescapeTag } from './scan-line.ts';
 import type { ScannedLine } from './scan-line.ts';
 import type { ReadPrecision } from './scan-time.ts';
 import { textIn } from './scan-value.ts';
@@ -263,13 +263,12 @@ export class LineProtocolParser {
 
   /**
    * Adds a new series key to the share's table and returns its entry. Returns -1 if the key needs the slow path, for
-   * example because it contains escapes, or an empty or repeated tag.
+   * example because it contains an empty or repeated tag.
    */
   private addPlainKey(share: Share, start: number, end: number, keyHash: number): number {
     const { tagKeys, tagValues } = this;
     const { buffer, texts } = this.cursor;
     if (end - start > maxPlainKeyLength) return -1;
-    if (indexIn(buffer, backslash, start, end) < end) return -1;
     let stop = indexIn(buffer, comma, start, end);
     let count = 0;
     while (stop < end) {
@@ -277,8 +276,8 @@ export class LineProtocolParser {
       stop = indexIn(buffer, comma, begin, end);
       const split = indexIn(buffer, equals, begin, stop);
       if (split === begin || split >= stop - 1 || indexIn(buffer, equals, split + 1, stop) < stop) return -1;
-      const tag = texts.read(buffer, begin, split);
-      if (!this.insertTag(count++, tag, texts.read(buffer, split + 1, stop))) return -1;
+      const tag = unescapeTag(texts.read(buffer, begin, split));
+      if (!this.insertTag(count++, tag, unescapeTag(texts.read(buffer, split + 1, stop)))) return -1;
     }
     if (tagKeys.length > count) tagKeys.length = tagValues.length = count;
     this.cache.countSeries(end - start);
@@ -463,10 +462,10 @@ function quoted(line: Uint8Array): string {
   return line.length > quotedLineLimit ? `${textIn(line, 0, quotedLineLimit)}…` : textIn(line, 0, line.length);
 }
 
-/** Index of a byte between `start` and `end - 1`, or `end` if it is not there. */
+/** Index of an unescaped byte in a part of a key that `separatorAt` has accepted, or `end` if it is not there. */
 function indexIn(buffer: Uint8Array, byte: number, start: number, end: number): number {
   let i = start;
-  while (i < end && buffer[i] !== byte) i++;
+  while (i < end && buffer[i] !== byte) i += buffer[i] === backslash ? 2 : 1;
   return i;
 }
 

@@ -225,7 +225,7 @@ function indexOfUnescaped(bytes: Uint8Array, start: number, end: number, wanted:
 }
 
 /** In tags, a backslash escapes a comma, a space and an equals sign. */
-function unescapeTag(text: string): string {
+export function unescapeTag(text: string): string {
   return text.includes('\\') ? text.replaceAll('\\,', ',').replaceAll('\\ ', ' ').replaceAll('\\=', '=') : text;
 }
 

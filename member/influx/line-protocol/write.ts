@@ -63,6 +63,7 @@ function quoted(text: string): string {
   return `"${text.replaceAll(/["\\]/g, '\\$&')}"`;
 }
 
-function escaped(text: string, letters: RegExp): string {
-  return text.replaceAll(letters, '\\$&');
+export function escaped(text: string, letters: RegExp): string {
+  // Few texts have such a letter, and searching costs a fraction of replacing.
+  return text.search(letters) < 0 ? text : text.replaceAll(letters, '\\$&');
 }

@@ -1,4 +1,5 @@
 import { grown } from '../../base/values/grown.ts';
+import { float64s, int32s, uint32s } from '../../base/values/short-arrays.ts';
 import { spend } from '../../base/cores/work.ts';
 import { leastDensity } from '../../influx/block.ts';
 import { ColumnBuilder } from '../../influx/column-builder.ts';
@@ -39,10 +40,10 @@ export class RowsBuilder {
     this.retentionPolicy = like.retentionPolicy;
     this.tagTable = like.tagTable;
     this.capacity = Math.max(1, capacity);
-    this.seconds = new Float64Array(this.capacity);
-    this.nanos = new Int32Array(this.capacity);
-    this.tagIds = new Uint32Array(this.capacity);
-    this.groups = new Uint32Array(this.capacity);
+    this.seconds = float64s(this.capacity);
+    this.nanos = int32s(this.capacity);
+    this.tagIds = uint32s(this.capacity);
+    this.groups = uint32s(this.capacity);
   }
 
   /** Whether its rows have so few fields in common that further rows belong in a new block. */
