@@ -14,6 +14,8 @@ files:
   - LICENSE
   - '!**/*.map'
   - '!dist/member/gossip-peer.js'
+  # This bytecode fits only the Node that has built the app. In Electron, a lab's members save their own.
+  - '!dist/**/*.bytecode'
   # Electron loads only the Node-API builds of LMDB and its decoder, and runs only with glibc.
   - '!node_modules/@{lmdb,msgpackr-extract}/*/*.{abi*,musl}.node'
   - '!node_modules/@{lmdb,msgpackr-extract}/*/*.abi*.*.node'
