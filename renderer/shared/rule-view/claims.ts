@@ -130,8 +130,10 @@ function outletKey({ topic, node, id }: TracedAlert): string {
   return JSON.stringify(topic === '' ? { node, id } : { topic, id });
 }
 
+/** The handlers in a script are in `main:TASK:NODE`, or in `script:TASK`, which stands for all of its nodes. */
 function isSameAlert(traced: TracedAlert, { topic, id }: Pick<Firing, 'topic' | 'id'>): boolean {
-  return traced.id === id && (traced.topic === topic || topic.endsWith(`:${traced.node}`));
+  const isOfScript = topic.endsWith(`:${traced.node}`) || topic.startsWith('script:');
+  return traced.id === id && (traced.topic === topic || isOfScript);
 }
 
 /** Picks an alert's group. Without tags, an ID that several groups share fits them all, so the level decides. */

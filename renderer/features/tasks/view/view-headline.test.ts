@@ -111,6 +111,13 @@ test('groups that share an ID show their replayed levels, but none below its own
   expect(shared('c').rows[1]).toMatch(/^c: Warning since 14:06; /);
 });
 
+test.each(['script:r', 'main:r:alert2'])('so do groups whose handler is in the script, with the topic %s', (topic) => {
+  const script = `${from}|alert().id('cpu').warn(lambda: "v" > 90).crit(lambda: "v" > 92).post('http://pager/')`;
+  const { rows } = page(script, { open: [firing('cpu', { topic, tags: { host: 'a' } })] });
+
+  expect(rows[1]).toBe('b: 1 above warn, for 20 min; one alert with 3 other groups');
+});
+
 test('a group is not called OK while an alert that it shares is open', () => {
   const script = `${from}|window().period(5m).every(10s).align()|last('v').as('v')|alert().id('cpu').crit(lambda: "v" > 90).topic('t')`;
   const { rows } = page(script, { open: [firing('cpu', { tags: { host: 'a' } })], startedMs: minute(19) });
