@@ -59,16 +59,16 @@ test('a member loads the code for mail, MQTT, SNMP and Kafka only with the first
   vi.stubEnv('NODE_DEBUG', 'module');
   onTestFinished(() => void vi.unstubAllEnvs());
   const started = await members.startNew('[smtp]\nenabled = true\nfrom = "a@b"\nto = ["a@b"]\nport = 1');
-  const requests = /(?<=REQUEST )lmdb(?= parent)|(?<=REQUEST \.\/protocols\/)[\w-]+/g;
+  const requests = /(?<=REQUEST \.\/protocols\/)[\w-]+/g;
   const loaded = (): readonly string[] => [...new Set(started.member.log().match(requests))];
   // Defining a task with a handler does not load the handler's library. That happens only when the handler gets its
   // first event.
   const alert = "|alert()\n        .crit(lambda: \"v\" > 1)\n        .topic('t')\n        .mqtt('t')";
   await started.api.define({ id: 't', script: `stream\n    |from()\n    ${alert}` });
   await started.api.write('m v=0 1000000000');
-  expect(loaded()).toEqual(['lmdb']);
+  expect(loaded()).toEqual([]);
   expect((await started.api.ask('POST', '/service-tests/smtp', {})).text).toContain('ECONNREFUSED');
-  expect(loaded()).toEqual(['lmdb', 'nodemailer']);
+  expect(loaded()).toEqual(['nodemailer']);
 });
 
 test('with handler-retry-for, an alert reaches a receiver that was down, whatever its protocol', async () => {
