@@ -116,13 +116,15 @@ child.on('exit', (code) => {
 
 /** Each server's `kapacitor` lies beside it. */
 function wideWords() {
-  const ours = `${quoted(process.execPath)} ${quoted(join(dirname(program), 'kapacitor.js'))}`;
+  const beside = (path) => `${quoted(process.execPath)} ${quoted(join(dirname(program), path))}`;
+  const ours = beside('kapacitor.js');
+  const others = ['--ctl', beside('kapacitorctl.js'), '--lab', beside('../lab/kapacitor-lab.js')];
   const clients =
     anchor === null
       ? ['--a-client', ours]
       : ['--a-client', quoted(join(dirname(anchor), 'kapacitor')), '--b-client', ours];
   const main = join(root, '.tools/bench/wide/main.mjs');
-  return ['--import', 'tsx', main, ...sides, ...clients, ...args.filter((word) => word !== '--wide')];
+  return ['--import', 'tsx', main, ...sides, ...clients, ...others, ...args.filter((word) => word !== '--wide')];
 }
 
 function conclude(text) {

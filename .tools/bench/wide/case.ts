@@ -1,4 +1,5 @@
 /** What a case of the wide suite is, and what it may do with a server. */
+import type { Figures } from './table.ts';
 
 export interface Subject {
   /** Throws unless the status is a success. Returns the answer, parsed if it is JSON. */
@@ -9,6 +10,11 @@ export interface Subject {
   rest(): Promise<void>;
   /** Runs this server's own `kapacitor`, and returns what it prints. Its CPU time counts with the server's. */
   command(words: readonly string[]): Promise<string>;
+  /** The same for a line of Bash, which finds that `kapacitor`, our other commands and `$KAPACITOR_URL`. */
+  shell(line: string): Promise<string>;
+  /** Starts the server again on its data, and returns its CPU time until the first answer. */
+  restart(): Promise<number>;
+  residentMiB(): number;
 }
 
 export interface Setting {
@@ -29,12 +35,16 @@ export interface Work {
   perform(): Promise<void>;
   /** What must be the same on both servers. Throws if the work has failed. */
   result(): Promise<unknown>;
+  /** For work that measures itself. */
+  figures?(): Figures;
 }
 
 export interface WideCase {
   readonly name: string;
   /** True if the original lacks the feature. */
   readonly isOursOnly?: boolean;
+  /** True if the work is a program's own, which starts anew each time. One warm-up of the server is then enough. */
+  readonly isProgram?: boolean;
   /** Sections that are added to the server's configuration file. */
   readonly config?: ((setting: Pick<Setting, 'standIn' | 'port'>) => string) | undefined;
   /** It is called on one server for a warm-up, and then for each size. */

@@ -8,16 +8,18 @@ import { freePorts } from '../../../member/io/testing/free-ports.ts';
 import { sleep } from '../clock.mjs';
 import { Server } from '../server.mjs';
 import { memMiB, resetPeak } from '../usage.mjs';
+import { commandCases } from './command-cases.ts';
 import { functionCases } from './function-cases.ts';
 import { inputCases } from './input-cases.ts';
 import { listingCases } from './listing-cases.ts';
 import { nodeCases } from './node-cases.ts';
 import { queryCases } from './query-cases.ts';
+import { screenOutcomes } from './screen-cases.mjs';
 import { socketCases } from './socket-cases.ts';
 import { startStandIn } from './stand-in.ts';
 import { rowOf, tableOf } from './table.ts';
 
-const names = ['a', 'a-cmd', 'a-client', 'b', 'b-cmd', 'b-client', 'seed', 'only', 'json'];
+const names = ['a', 'a-cmd', 'a-client', 'b', 'b-cmd', 'b-client', 'ctl', 'lab', 'seed', 'only', 'json'];
 const { values: options } = parseArgs({ options: Object.fromEntries(names.map((name) => [name, { type: 'string' }])) });
 const seed = Number(options.seed ?? 1);
 const only = new RegExp(options.only ?? '');
@@ -26,6 +28,8 @@ const [original, ours] = options.b === undefined ? [undefined, 'a'] : ['a', 'b']
 /** A running member has compiled its hot code, so a fresh one first gets the case several times. */
 const warmUpScales = [0.5, 0.6, 0.7, 0.8, 0.9];
 const scales = [1, 10];
+/** A command has hundreds of running tasks around it, and with those the original never rests. */
+const programRestMs = 3_000;
 const restMs = 60;
 /** A server at rest runs, or waits for a core, for less than this in that time. */
 const restingMs = 3;
@@ -41,8 +45,9 @@ function timesOf(pid) {
   return times;
 }
 
-async function rest(pid) {
-  for (let before = timesOf(pid), calm = 0; calm < 2;) {
+async function rest(pid, mostMs = Infinity) {
+  const endMs = performance.now() + mostMs;
+  for (let before = timesOf(pid), calm = 0; calm < 2 && performance.now() < endMs;) {
     await sleep(restMs);
     const after = timesOf(pid);
     calm = after.runMs + after.waitMs - before.runMs - before.waitMs < restingMs ? calm + 1 : 0;
@@ -52,14 +57,25 @@ async function rest(pid) {
 
 /** Only a shell can tell a child's CPU time. It prints that to descriptor 2. */
 async function runTimed(line) {
-  const script = `TIMEFORMAT='%3U %3S'; time ${line} 2>&1`;
+  const script = `TIMEFORMAT='%3U %3S'; time { ${line}; } 2>&1 || true`;
   const { stdout, stderr } = await promisify(execFile)('bash', ['-c', script], { maxBuffer: 2 ** 28 });
   const [user, system] = stderr.trim().split(' ').map(Number);
   return { stdout, cpuMs: 1_000 * (user + system) };
 }
 
-function subjectOf(server, client, connection) {
+function subjectOf(server, client, connection, scratch) {
   let commandsMs = 0;
+  const functions = Object.entries({ kapacitor: client, kapacitorctl: options.ctl, 'kapacitor-lab': options.lab })
+    .map(([name, program]) => `function ${name} { ${program} "$@"; };`)
+    .join(' ');
+
+  async function shell(line) {
+    const url = `http://${server.host}:${server.port}`;
+    const { stdout, cpuMs } = await runTimed(`${functions} export KAPACITOR_URL=${url}; ${line}`);
+    commandsMs += cpuMs;
+    return stdout;
+  }
+
   return {
     cpuMs: () => timesOf(server.pid).runMs + commandsMs,
     rest: () => rest(server.pid),
@@ -72,13 +88,16 @@ function subjectOf(server, client, connection) {
       const head = server.head('POST', '/write?db=bench&rp=autogen&precision=s', body.length, headers);
       return (await connection.send(head, body)).status;
     },
-    async command(words) {
-      const { stdout, cpuMs } = await runTimed(
-        `${client} -url http://${server.host}:${server.port} ${words.join(' ')}`,
-      );
-      commandsMs += cpuMs;
-      return stdout;
+    shell,
+    command: (words) => shell(`kapacitor ${words.join(' ')}`),
+    async restart() {
+      await server.stop();
+      await server.start(scratch);
+      const { runMs } = timesOf(server.pid);
+      connection = await server.conn();
+      return runMs;
     },
+    residentMiB: () => memMiB(server.pid, 'VmRSS'),
   };
 }
 
@@ -98,19 +117,19 @@ async function measure(one, side, standIn) {
   mkdirSync(folder);
   try {
     await server.start(scratch);
-    const subject = subjectOf(server, options[`${side}-client`], await server.conn());
+    const subject = subjectOf(server, options[`${side}-client`], await server.conn(), scratch);
     const measured = [];
-    for (const scale of [...warmUpScales, ...scales]) {
+    for (const scale of [...warmUpScales.slice(0, one.isProgram ? 1 : undefined), ...scales]) {
       const work = await one.prepare({ subject, scale, seed, standIn, folder, port });
-      await subject.rest();
+      await rest(server.pid, one.isProgram ? programRestMs : undefined);
       resetPeak(server.pid);
       const startMs = subject.cpuMs();
       await work.perform();
-      await subject.rest();
-      const figures = { cpuMs: subject.cpuMs() - startMs, peakMiB: memMiB(server.pid, 'VmHWM') };
+      if (!one.isProgram) await subject.rest();
+      const figures = work.figures?.() ?? { cpuMs: subject.cpuMs() - startMs, peakMiB: memMiB(server.pid, 'VmHWM') };
       measured.push({ figures, result: await work.result() });
     }
-    return measured.slice(warmUpScales.length);
+    return measured.slice(-scales.length);
   } catch (error) {
     throw new Error(`${server.name}: ${error.message}`, { cause: error });
   } finally {
@@ -135,7 +154,15 @@ async function outcomeOf(one, standIn) {
   }
 }
 
-const cases = [...inputCases, ...socketCases, ...nodeCases, ...queryCases, ...listingCases, ...functionCases];
+const cases = [
+  ...inputCases,
+  ...socketCases,
+  ...nodeCases,
+  ...queryCases,
+  ...listingCases,
+  ...functionCases,
+  ...commandCases,
+];
 const standIn = await startStandIn();
 const outcomes = [];
 for (const one of cases.filter(({ name }) => only.test(name))) {
@@ -143,6 +170,7 @@ for (const one of cases.filter(({ name }) => only.test(name))) {
   console.error(rowOf(outcomes.at(-1)));
 }
 standIn.close();
+outcomes.push(...(await screenOutcomes(only, scales, seed)));
 
 console.log(`\nThe seed is ${seed}.\n\n${tableOf(outcomes)}`);
 if (options.json !== undefined) writeFileSync(options.json, JSON.stringify({ seed, outcomes }));

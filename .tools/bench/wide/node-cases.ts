@@ -6,6 +6,8 @@ import { percent } from './points.ts';
 import { taskCase, type TaskCase } from './task-case.ts';
 
 const hosts = `stream|from().groupBy('host')`;
+/** The two measurements have the same times. */
+const oneName = `${hosts}.measurement('a')`;
 const windows = `${hosts}|window().period(20s).every(20s).align()`;
 const sliding = `${hosts}|window().period(60s).every(2s)`;
 const parents = `var a = stream|from().measurement('a').groupBy('host')\nvar b = stream|from().measurement('b').groupBy('host')\n`;
@@ -28,6 +30,8 @@ const nodes: Readonly<Record<string, TaskCase | string>> = {
   'alert, flapping': {
     script: `${hosts}|alert().crit(lambda: "v" > 50).flapping(0.1, 0.2).history(10).topic('t')`,
     hosts: 50,
+    // The original loses a change during flapping, and we send it afterwards (differences.md).
+    isUnsteady: true,
   },
   barrier: { script: `${hosts}|barrier().idle(1m).delete(TRUE)`, isUnsteady: true },
   changeDetect: `${hosts}|changeDetect('v')`,
@@ -39,8 +43,8 @@ const nodes: Readonly<Record<string, TaskCase | string>> = {
   deadman: { script: `var data = ${hosts}\ndata|deadman(0.0, 1m).topic('t')\ndata`, isUnsteady: true },
   default: `${hosts}|default().field('x', 1.0).tag('zone', 'z')`,
   delete: `${hosts}|delete().field('w').tag('dc')`,
-  derivative: `${hosts}|derivative('n').unit(1s).nonNegative()`,
-  'derivative, on windows': `${windows}|derivative('v')`,
+  derivative: `${oneName}|derivative('n').unit(1s).nonNegative()`,
+  'derivative, on windows': `${oneName}|window().period(20s).every(20s).align()|derivative('v')`,
   eval: `${hosts}|eval(lambda: "v" * 2.0 + "w", lambda: "n" % 7).as('x', 'y').keep()`,
   'eval, into a tag': `${hosts}|eval(lambda: string("n" % 3), lambda: "v").as('kind', 'v').tags('kind')`,
   'eval, on windows': `${windows}|eval(lambda: "v" * 2.0).as('x')`,
@@ -66,7 +70,8 @@ const nodes: Readonly<Record<string, TaskCase | string>> = {
   kapacitorLoopback: {
     script: `${hosts}|kapacitorLoopback().database('other').retentionPolicy('autogen')`,
     hasOutput: false,
-    hosts: 4,
+    hosts: 50,
+    linesPerRequest: 100,
   },
   k8sAutoscale: {
     script: `${hosts}|k8sAutoscale().cluster('c').resourceNameTag('host').replicas(lambda: int("v" / 1000.0) + 1)`,
@@ -92,7 +97,8 @@ const nodes: Readonly<Record<string, TaskCase | string>> = {
   window: windows,
   'window, by count': `${hosts}|window().periodCount(10).everyCount(1)|mean('v')`,
   'window, sliding': `${sliding}|max('v')`,
-  'window, sliding, with a percentile': `${sliding}|percentile('v', 95.0)`,
+  // Of two equal values, the original may take either point, so only the value counts.
+  'window, sliding, with a percentile': `${sliding}|percentile('v', 95.0)|delete().field('w').field('n')`,
   holtWinters: {
     script: `${hosts}|window().period(40s).every(20s)|holtWinters('v', 5, 5, 1s)`,
     hosts: 1,

@@ -15,9 +15,16 @@ const scales = [
   { path: '/v1.30/', answer: { ID: 'x', Version: { Index: 1 }, Spec: { Mode: { Replicated: { Replicas: 1 } } } } },
 ];
 
+const fieldKeys = { columns: ['fieldKey', 'fieldType'], values: ['v', 'w'].map((name) => [name, 'float']) };
+const tagKeys = { columns: ['tagKey'], values: [['host']] };
+
 /** The name of the query's measurement says how many series it has, as in `hosts200`. */
 function answerTo(query: string): string {
-  return JSON.stringify({ results: [{ statement_id: 0, series: seriesOf(query) }] });
+  const shown = [...query.matchAll(/SHOW\W*(?:20)?(FIELD|TAG)/g)].map(([, part]) => [
+    { name: /hosts\d+/.exec(query)?.[0], ...(part === 'FIELD' ? fieldKeys : tagKeys) },
+  ]);
+  const answers = shown.length > 0 ? shown : [seriesOf(query)];
+  return JSON.stringify({ results: answers.map((series, index) => ({ statement_id: index, series })) });
 }
 
 function fluxAnswerTo(query: string): string {
@@ -34,9 +41,9 @@ function fluxAnswerTo(query: string): string {
 }
 
 function seriesOf(query: string) {
-  const hosts = Number(/hosts(\d+)/.exec(query)?.[1] ?? 0);
-  return Array.from({ length: hosts }, (_, host) => ({
-    name: 'm',
+  const [name, hosts = 0] = /hosts(\d+)/.exec(query) ?? [];
+  return Array.from({ length: Number(hosts) }, (_, host) => ({
+    name,
     tags: { host: `h${host}` },
     columns: ['time', 'v', 'w'],
     values: Array.from({ length: pointsPerSeries }, (__, row) => [
