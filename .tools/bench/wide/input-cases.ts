@@ -64,6 +64,8 @@ const cases: Readonly<Record<string, TaskCase>> = {
   'points out of order, in a window': {
     script: means,
     line: ({ host, second, draw }) => `m,host=h${host} v=${percent(draw)} ${second - below(draw, 5)}`,
+    // In the original, a late point takes newer ones with it when it expires (differences.md).
+    isUnsteady: true,
   },
   'lines that end in CRLF': {
     script: latest,

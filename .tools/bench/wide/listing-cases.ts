@@ -44,7 +44,7 @@ const topics = each(20, ({ subject, standIn }, id) =>
   subject.call('POST', `/alerts/topics/${id}/handlers`, { id, kind: 'post', options: { url: standIn } }),
 );
 const silences = each(20, ({ subject }, id) =>
-  subject.call('POST', '/alerts/silences', { match: { id }, for: '1h', reason: 'a test' }),
+  subject.call('POST', '/alerts/silences', { match: { id }, for: '1h', reason: 'a test', author: 'ada' }),
 );
 const users = each(2, ({ subject }, name) =>
   subject.call('POST', '/users', { name, password: 'a long password', type: 'normal', permissions: ['api'] }),
@@ -71,15 +71,19 @@ interface Listing {
   /** Matches the name of an item in the answer. */
   readonly item: RegExp;
   readonly isOursOnly?: boolean;
+  /** For a route that takes the original very long. */
+  readonly requests?: number;
 }
 
+/** With fewer, a short answer would cost less than the server's timers do meanwhile. */
+const usualRequests = 300;
 const ids = /item-\d+/g;
 const hostNames = /\bh\d+\b/g;
 
 const listings: Readonly<Record<string, Listing>> = {
-  'route: tasks': { stock: tasks, ask: '/tasks?limit=1000', item: ids },
+  'route: tasks': { stock: tasks, ask: '/tasks?limit=1000', item: ids, requests: 50 },
   'route: tasks, with two fields': { stock: tasks, ask: '/tasks?limit=1000&fields=status&fields=executing', item: ids },
-  'route: templates': { stock: templates, ask: '/templates?limit=1000', item: ids },
+  'route: templates': { stock: templates, ask: '/templates?limit=1000', item: ids, requests: 20 },
   'route: topics': { stock: topics, ask: '/alerts/topics', item: ids },
   'route: handlers': { stock: handlers, ask: '/alerts/topics/t/handlers', item: ids },
   'route: events': { stock: events, ask: '/alerts/topics/t/events', item: hostNames },
@@ -109,13 +113,13 @@ const listings: Readonly<Record<string, Listing>> = {
   'command: status': { stock: tasks, ask: ['status'], item: ids, isOursOnly: true },
 };
 
-function caseOf(name: string, { stock, ask, item, isOursOnly = false }: Listing): WideCase {
+function caseOf(name: string, { stock, ask, item, isOursOnly = false, requests = usualRequests }: Listing): WideCase {
   async function prepare(setting: Setting) {
     const { subject } = setting;
     await stock(setting);
 
     const [times, once] =
-      typeof ask === 'string' ? [50, () => subject.call('GET', ask)] : [5, () => subject.command(ask)];
+      typeof ask === 'string' ? [requests, () => subject.call('GET', ask)] : [5, () => subject.command(ask)];
     let answer: unknown;
     return {
       async perform() {

@@ -117,7 +117,7 @@ const aggregates = [
   `top(3, 'v')`,
   `elapsed('v', 1s)`,
   `movingAverage('v', 5)`,
-  `percentile('v', 90.0)`,
+  `percentile('v', 90.0)|delete().field('w').field('n')`,
 ];
 const onStreams = [`mean('v')`, `cumulativeSum('v')`, `difference('v')`, `movingAverage('v', 5)`];
 const nameOf = (call: string): string => call.slice(0, call.indexOf('('));

@@ -8,7 +8,7 @@ import { taskCase } from './task-case.ts';
 
 const database = 'database = "bench"\nretention-policy = "autogen"';
 const script = `stream|from().groupBy('host')`;
-const packetsAtOnce = 100;
+const packetsAtOnce = 40;
 
 async function sendPackets({ subject, port }: Setting, bodies: readonly Buffer[]): Promise<void> {
   const socket = createSocket('udp4');
