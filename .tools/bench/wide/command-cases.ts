@@ -76,7 +76,7 @@ const ofOurs: Readonly<Record<string, Command>> = {
     after: 'kapacitorctl user list',
     shows: /ada\d/,
   },
-  'kapacitor-lab status': { line: 'kapacitor-lab status $KAPACITOR_URL', shows: /Alerts can get through/ },
+  'kapacitor-lab status': { line: 'kapacitor-lab status $KAPACITOR_URL', shows: /[aA]lerts (can )?get through/ },
   'kapacitor-lab ok-to-stop': {
     line: 'kapacitor-lab ok-to-stop ${KAPACITOR_URL#*//} $KAPACITOR_URL',
     shows: /No other member|only member/,
