@@ -60,9 +60,9 @@ const apply = 'kapacitor-lab apply --yes';
 
 const ofOurs: Readonly<Record<string, Command>> = {
   silence: {
-    line: 'kapacitor silence add -topic t -for 1h -reason work',
+    line: 'kapacitor silence add -topic t -for 1h -reason upgrade',
     after: 'kapacitor silence list',
-    shows: /work/,
+    shows: /upgrade/,
   },
   ack: { line: 'kapacitor ack t rule_0:h$n', shows: /^[\da-f]{12}$/m },
   clear: { line: 'kapacitor clear t rule_0:h$n', after: 'kapacitor history -id rule_0:h$n', shows: /cleared/ },

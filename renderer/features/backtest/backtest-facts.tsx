@@ -120,6 +120,9 @@ function WhatWasRead({ run: { job, report, file } }: Pick<BacktestFactsProps, 'r
   const gaps = report.gaps
     .slice(0, shownGaps)
     .map(({ fromMs, toMs }) => `${momentText(fromMs)} to ${momentText(toMs)}`);
+  const moreGaps = report.gaps.length - shownGaps;
+  if (moreGaps > 0) gaps.push(`and ${moreGaps} more`);
+
   const range = `${momentText(job.fromMs)} to ${momentText(report.reachedMs)}, ${zone(report.reachedMs)}`;
 
   return (
@@ -129,14 +132,7 @@ function WhatWasRead({ run: { job, report, file } }: Pick<BacktestFactsProps, 'r
         ...(file === null ? [] : [['File', file.name] as const]),
         ['Range', job.toMs === 0 ? 'unknown' : range],
         ['Points', `${figure(report.points)}, from ${figure(report.series)} series`],
-        ...(gaps.length === 0
-          ? []
-          : [
-              [
-                'No data',
-                `${gaps.join('; ')}${report.gaps.length > shownGaps ? `; and ${report.gaps.length - shownGaps} more` : ''}`,
-              ] as const,
-            ]),
+        ...(gaps.length === 0 ? [] : [['No data', gaps.join('; ')] as const]),
         ...(report.queries.length === 0
           ? []
           : [
