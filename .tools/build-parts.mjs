@@ -197,7 +197,7 @@ async function bundle(entries, { extension = '.js', locatesFiles = true, define 
   for (const output of Object.keys(entries)) {
     const file = join(root, 'dist', output + extension);
     if (extension === '.js') chmodSync(file, 0o755);
-    requireLatin1(file);
+    requireAscii(file);
   }
   return inputsOf(metafile);
 }
@@ -221,11 +221,11 @@ async function bundleProtocols() {
 }
 
 /**
- * Fails the build if the file has a character outside Latin-1. Even one would make V8 store the whole program with two
- * bytes per character.
+ * Fails the build if the file has a character outside ASCII. Even one would make Node hold the whole program with two
+ * bytes per character. esbuild escapes them itself, except in regular expressions and tagged templates.
  */
-function requireLatin1(file) {
-  const [found] = /.{0,30}[^\0-\xff].{0,30}/.exec(readFileSync(file, 'utf8')) ?? [];
+function requireAscii(file) {
+  const [found] = /.{0,30}[^\0-\x7f].{0,30}/.exec(readFileSync(file, 'utf8')) ?? [];
   if (found !== undefined) throw new Error(`${file}: write ${JSON.stringify(found)} with an escape such as \\u03bc`);
 }
 

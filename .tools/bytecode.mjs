@@ -3,7 +3,7 @@
 // Functions that were never called are still compiled from source.
 import { execFile, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -13,6 +13,7 @@ import { tsImport } from 'tsx/esm/api';
 import { startMember } from './member.mjs';
 
 const { rename } = await tsImport('../member/io/files/rename.ts', import.meta.url);
+const { runtimeStamp } = await tsImport('../member/cli/run-program.ts', import.meta.url);
 
 const tools = dirname(fileURLToPath(import.meta.url));
 const samples = join(tools, '../resources/samples');
@@ -51,6 +52,7 @@ export async function makeBytecode(program, bytecode, work) {
   const environment = { BYTECODE_FILE: recorded };
   try {
     await work(folder, recorder, environment);
+    appendFileSync(recorded, runtimeStamp());
     await rename(recorded, bytecode);
     const { status, stderr } = runNode([...recorder, '--version'], environment);
     if (status !== 0) throw new Error(`V8 refuses the bytecode it has just made (exit ${status}): ${stderr}`);

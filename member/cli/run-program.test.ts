@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Script } from 'node:vm';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { bytecodePath, runProgram } from './run-program.ts';
+import { bytecodePath, runProgram, runtimeStamp } from './run-program.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -20,7 +20,7 @@ function run(source: string, bytecode?: Buffer): unknown[] {
   vi.stubGlobal('told', (value: unknown) => told.push(value));
   const file = join(folder, 'program.js');
   writeFileSync(file, source);
-  if (bytecode !== undefined) writeFileSync(bytecodePath(file), bytecode);
+  if (bytecode !== undefined) writeFileSync(bytecodePath(file), Buffer.concat([bytecode, runtimeStamp()]));
   runProgram(file);
   return told;
 }
@@ -51,12 +51,18 @@ test.for([
   ['build of the same version', { config: { ...process.config, variables: {} } }],
   ['processor', { arch: 'other' }],
 ])("another %s does not get this runtime's bytecode", ([, difference]) => {
-  const own = bytecodePath('program.js');
-  vi.stubGlobal('process', { ...process, ...difference });
-  const other = bytecodePath('program.js');
-  vi.unstubAllGlobals();
+  const file = join(folder, 'program.js');
+  const cache = join(folder, 'cache');
+  const told: unknown[] = [];
+  vi.stubGlobal('told', (text: string) => told.push(text));
+  writeFileSync(file, `told(saveBytecode ? 'compiled' : 'built');`);
+  writeFileSync(bytecodePath(file), Buffer.concat([Buffer.from('bytecode'), runtimeStamp()]));
 
-  expect(other).not.toBe(own);
+  runProgram(file, cache);
+  vi.stubGlobal('process', { ...process, ...difference });
+  runProgram(file, cache);
+
+  expect(told).toEqual(['built', 'compiled']);
 });
 
 test('a program saves its bytecode once, and again after its source or the cache has changed', () => {

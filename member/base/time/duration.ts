@@ -16,8 +16,8 @@ const goUnitNs: Units = {
 
 const longUnitNs: Units = { ...goUnitNs, d: 86_400_000_000_000n, w: 604_800_000_000_000n };
 
-const duration = /^([+-]?)((?:\d+(?:\.\d*)?|\.\d+)[a-zµ\u03bc]+)+$/;
-const durationPart = /(?<![\d.])(\d*)(?:\.(\d*))?([a-zµ\u03bc]+)/g;
+const duration = /^([+-]?)((?:\d+(?:\.\d*)?|\.\d+)[a-z\u00b5\u03bc]+)+$/;
+const durationPart = /(?<![\d.])(\d*)(?:\.(\d*))?([a-z\u00b5\u03bc]+)/g;
 const int64Max = 2n ** 63n - 1n;
 
 /** Parses a Go duration into nanoseconds. Undefined if the text is invalid or the duration overflows 64 bits. */

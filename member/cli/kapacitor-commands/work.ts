@@ -64,11 +64,11 @@ const unitMs: Readonly<Record<string, number>> = {
  * @throws Failure with exit code 3 if the duration is invalid.
  */
 export function influxDurationMs(text: string, flag: string): number {
-  if (!/^(?:\d+(?:ms|[uµsmhdw]))+$/.test(text)) {
+  if (!/^(?:\d+(?:ms|[u\u00b5smhdw]))+$/.test(text)) {
     throw failed(`invalid -${flag} ${JSON.stringify(text)}: it must be a duration such as 90s, 15m or 1h30m`);
   }
   let total = 0;
-  for (const [, count = '', unit = ''] of text.matchAll(/(?<!\d)(\d+)(ms|[uµsmhdw])/g))
+  for (const [, count = '', unit = ''] of text.matchAll(/(?<!\d)(\d+)(ms|[u\u00b5smhdw])/g))
     total += Number(count) * (unitMs[unit] ?? 0);
   return total;
 }

@@ -167,7 +167,7 @@ function handlerSection({ lastChange, results }: AlertFacts, nowMs: number): Par
       // That text names a permission, but no permission shows more here.
       const text = resultText(result).replaceAll(`: ${hiddenText}`, '');
       return markup`<div class="split"><b>${clipped(result.handler, 80)}</b>
-          <small>${clipped(result.kind, 40)} · ${agoText(result.time, nowMs)}</small></div>
+          <small>${clipped(result.kind, 40)} \u00b7 ${agoText(result.time, nowMs)}</small></div>
         <span class="${tone !== undefined && `tone ${tone}`}">${clipped(text, 400)}</span>
         ${result.group && markup`<p><a href="${alertPlace(result.group.topic, result.group.id)}">Open the group</a></p>`}`;
     }),
@@ -225,7 +225,7 @@ function entryRow(entry: HistoryEntry, nowMs: number): Html {
   const outcome = entry.outcome.replace('-', ' ');
   const isBad = entry.outcome === 'refused' || entry.outcome === 'given-up';
   return markup`${levelBadge(entry.level)} ${clipped(entry.message, 200)}
-    <small>${time} · ${isBad ? markup`<span class="tone CRITICAL">${outcome}</span>` : outcomeText(entry, outcome)}</small>`;
+    <small>${time} \u00b7 ${isBad ? markup`<span class="tone CRITICAL">${outcome}</span>` : outcomeText(entry, outcome)}</small>`;
 }
 
 /** That a handler has passed a change on doesn't mean that anybody was told. */

@@ -27,7 +27,7 @@ export const contentPolicy = [
  */
 export function documentOf({ title, body }: View): string {
   const head = markup`<meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
-    <meta name="referrer" content="same-origin"><link rel="icon" href="data:,"><title>${clipped(title, 120)} · Kapacitor</title>`;
+    <meta name="referrer" content="same-origin"><link rel="icon" href="data:,"><title>${clipped(title, 120)} \u00b7 Kapacitor</title>`;
   return `<!doctype html><html lang="en"><head>${head.source}<style>${style}</style></head><body>${body.source}</body></html>`;
 }
 

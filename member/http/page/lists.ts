@@ -35,7 +35,7 @@ export function listOf<T>(items: readonly T[], bytes: number, render: (item: T) 
 export function alertRow(alert: Firing, nowMs: number): Html {
   return markup`<a href="${alertPlace(alert.topic, alert.id)}">
     ${levelBadge(alert.level)} ${clipped(alert.message || alert.id, 200)}${idLine(alert, 200)}
-    <small>${clipped(alert.topic, 60)} · ${ageText(nowMs - alert.sinceMs)} · ${stateLine(alert, nowMs)}</small></a>`;
+    <small>${clipped(alert.topic, 60)} \u00b7 ${ageText(nowMs - alert.sinceMs)} \u00b7 ${stateLine(alert, nowMs)}</small></a>`;
 }
 
 export function alertList(alerts: readonly Firing[], bytes: number, nowMs: number): Part {
@@ -46,7 +46,7 @@ export function silenceFacts(silence: SilenceView, visitor: Visitor, nowMs: numb
   const { id, match, reason, author, login = '', weekly } = silence;
   return markup`<code>${clipped(matchText(match), 300)}</code>
     <p class="text">${clipped(reason, 400)}</p>
-    <small>By ${clipped(personText({ login, author }), 120)} · ${whenText(silence, nowMs)}</small>
+    <small>By ${clipped(personText({ login, author }), 120)} \u00b7 ${whenText(silence, nowMs)}</small>
     ${actionForm(visitor, 'end-silence', { id }, weekly === null ? 'End the silence' : 'End it for all weeks')}`;
 }
 

@@ -9,8 +9,8 @@ const unitNs: Readonly<Record<string, bigint>> = {
   d: 86_400_000_000_000n,
   w: 604_800_000_000_000n,
 };
-const whole = /^-?(?:\d+(?:ns|ms|[uµsmhdw]))+$/;
-const part = /(?<!\d)(\d+)(ns|ms|[uµsmhdw])/g;
+const whole = /^-?(?:\d+(?:ns|ms|[u\u00b5smhdw]))+$/;
+const part = /(?<!\d)(\d+)(ns|ms|[u\u00b5smhdw])/g;
 
 /**
  * Converts an InfluxQL duration (`1h30m`, `-5m`) to nanoseconds. Undefined if the text is invalid or the value exceeds

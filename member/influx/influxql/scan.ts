@@ -25,7 +25,7 @@ export interface Token {
 /** Spaces and comments. `a--5` stays a subtraction, as it was before InfluxQL had comments. */
 const blank = /(?:[ \t\r\n]+|--(?!\.?\d)[^\n]*|\/\*[^]*?\*\/)*/y;
 const word = /[A-Za-z_][A-Za-z0-9_]*/y;
-const duration = /\d+[A-Za-zµ][A-Za-zµ0-9]*/y;
+const duration = /\d+[A-Za-z\u00b5][A-Za-z\u00b50-9]*/y;
 const decimal = /\d*\.\d+|\d+\./y;
 const whole = /\d+/y;
 const symbol = /::|=~|!=|!~|<>|<=|>=|[=<>()*/%&|^,;:.+-]/y;

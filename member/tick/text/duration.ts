@@ -17,7 +17,7 @@ const unitNs = {
   w: 604_800_000_000_000n,
 } as const;
 
-const part = /(\d+)(ns|ms|[uµsmhdw])/y;
+const part = /(\d+)(ns|ms|[u\u00b5smhdw])/y;
 const int64Max = 2n ** 63n - 1n;
 
 /** Parses a duration. As in Kapacitor 1.5.4, intermediate results wrap at 64 bits. Error messages match 1.5.4 too. */
