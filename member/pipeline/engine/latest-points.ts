@@ -1,5 +1,6 @@
 import { grown } from '../../base/values/grown.ts';
 import { remembered } from '../../base/values/remembered.ts';
+import { float64s } from '../../base/values/short-arrays.ts';
 import type { TagTable } from '../../influx/tag-table.ts';
 import type { Cell, Column, ValueType } from '../../tick/lambda/column.ts';
 import type { KeptRows } from './result-rows.ts';
@@ -75,23 +76,35 @@ export class LatestPoints {
   }
 }
 
-/** Stores, in columns, points that share the same measurement, field names and field types. */
+/**
+ * Stores, in columns, points that share the same measurement, field names and field types. All columns lie in one array,
+ * one after the other, because points with ever new fields need many short-lived banks.
+ */
 class Bank {
   private readonly name: string;
   readonly tagTable: TagTable;
-  private readonly columns: readonly LatestColumn[];
+  private readonly fieldNames: readonly string[];
+  private readonly types: readonly ValueType[];
   private readonly freed: number[] = [];
   private used = 0;
+  private capacity = initialCapacity;
   /** What `rows` has returned since the last write. */
   private view: KeptRows | undefined;
   private seconds = new Float64Array(initialCapacity);
   private nanos = new Int32Array(initialCapacity);
   private tagIds = new Uint32Array(initialCapacity);
+  private present: Uint8Array;
+  private numbers: Float64Array;
+  /** By column. Once a value comes from anything but a `Float64Array`, its column's values move here from `numbers`. */
+  private readonly cells: (Cell[] | undefined)[] = [];
 
-  constructor(like: Rows) {
-    this.name = like.name;
-    this.tagTable = like.tagTable;
-    this.columns = like.fields.map(({ name, column }) => new LatestColumn(name, column.type));
+  constructor({ name, tagTable, fields }: Rows) {
+    this.name = name;
+    this.tagTable = tagTable;
+    this.fieldNames = fields.map((field) => field.name);
+    this.types = fields.map(({ column }) => column.type);
+    this.present = new Uint8Array(fields.length * initialCapacity);
+    this.numbers = float64s(fields.length * initialCapacity);
   }
 
   /** Whether it has grown, and is now empty. A small bank is worth keeping for the next such point. */
@@ -100,11 +113,10 @@ class Bank {
   }
 
   takes({ name, fields }: Rows): boolean {
-    if (name !== this.name || fields.length !== this.columns.length) return false;
+    if (name !== this.name || fields.length !== this.types.length) return false;
     for (let i = 0; i < fields.length; i++) {
       const field = fields[i];
-      const own = this.columns[i];
-      if (field?.name !== own?.name || field?.column.type !== own?.type) return false;
+      if (field?.name !== this.fieldNames[i] || field?.column.type !== this.types[i]) return false;
     }
     return true;
   }
@@ -112,13 +124,13 @@ class Bank {
   take(): number {
     const place = this.freed.pop();
     if (place !== undefined) return place;
-    if (this.used === this.seconds.length) this.grow();
+    if (this.used === this.capacity) this.grow();
     return this.used++;
   }
 
   free(place: number): void {
     this.freed.push(place);
-    for (const column of this.columns) column.clear(place);
+    for (const cells of this.cells) if (cells !== undefined) cells[place] = 0;
   }
 
   write(rows: Rows, rowOf: Int32Array, groups: Int32Array, count: number, places: Int32Array): void {
@@ -133,73 +145,63 @@ class Bank {
     this.seconds[place] = rows.seconds[row] ?? 0;
     this.nanos[place] = rows.nanos[row] ?? 0;
     this.tagIds[place] = rows.tagIds[row] ?? 0;
-    const { columns } = this;
     const { fields } = rows;
-    for (let i = 0; i < columns.length; i++) {
-      const from = fields[i];
-      if (from !== undefined) columns[i]?.write(place, from.column, row);
+    for (let index = 0; index < fields.length; index++) {
+      const field = fields[index];
+      if (field !== undefined) this.writeCell(index, place, field.column, row);
     }
+  }
+
+  private writeCell(index: number, place: number, { values, present }: Column, row: number): void {
+    const at = index * this.capacity + place;
+    this.present[at] = present === undefined ? 1 : (present[row] ?? 0);
+
+    const cells = index < this.cells.length ? this.cells[index] : undefined;
+    if (cells !== undefined) cells[place] = values[row] ?? 0;
+    else if (values instanceof Float64Array) this.numbers[at] = values[row] ?? 0;
+    else this.moveToCells(index)[place] = values[row] ?? 0;
+  }
+
+  private moveToCells(index: number): Cell[] {
+    const cells: Cell[] = Array.from(this.numbers.subarray(index * this.capacity, (index + 1) * this.capacity));
+    this.cells[index] = cells;
+    return cells;
   }
 
   rows(): KeptRows {
     const { name, tagTable, seconds, nanos, tagIds } = this;
-    this.view ??= { name, tagTable, seconds, nanos, tagIds, fields: this.columns.map((column) => column.field()) };
+    this.view ??= {
+      name,
+      tagTable,
+      seconds,
+      nanos,
+      tagIds,
+      fields: this.types.map((type, at) => this.field(type, at)),
+    };
     return this.view;
   }
 
+  private field(type: ValueType, index: number): RowField {
+    const start = index * this.capacity;
+    const end = start + this.capacity;
+    const values = this.cells[index] ?? this.numbers.subarray(start, end);
+    return { name: this.fieldNames[index] ?? '', column: { type, values, present: this.present.subarray(start, end) } };
+  }
+
   private grow(): void {
-    const capacity = 2 * this.seconds.length;
+    const { capacity: before, present, numbers } = this;
+    const capacity = 2 * before;
+    this.capacity = capacity;
     this.seconds = grown(this.seconds, capacity);
     this.nanos = grown(this.nanos, capacity);
     this.tagIds = grown(this.tagIds, capacity);
-    for (const column of this.columns) column.grow(capacity);
-  }
-}
+    this.present = new Uint8Array(2 * present.length);
+    this.numbers = new Float64Array(2 * numbers.length);
 
-class LatestColumn {
-  readonly name: string;
-  readonly type: ValueType;
-  private present = new Uint8Array(initialCapacity);
-  /**
-   * Holds the values as long as they all come from `Float64Array` columns. Once a value comes from another kind of
-   * column, all values move to `cells`.
-   */
-  private numbers: Float64Array | undefined = new Float64Array(initialCapacity);
-  private cells: Cell[] = [];
-
-  constructor(name: string, type: ValueType) {
-    this.name = name;
-    this.type = type;
-  }
-
-  write(place: number, from: Column, row: number): void {
-    const { values, present } = from;
-    const { numbers } = this;
-    this.present[place] = present === undefined ? 1 : (present[row] ?? 0);
-    if (numbers === undefined) this.cells[place] = values[row] ?? 0;
-    else if (values instanceof Float64Array) numbers[place] = values[row] ?? 0;
-    else this.asCells(numbers)[place] = values[row] ?? 0;
-  }
-
-  clear(place: number): void {
-    this.present[place] = 0;
-    if (this.numbers === undefined) this.cells[place] = 0;
-  }
-
-  field(): RowField {
-    const { name, type, present } = this;
-    return { name, column: { type, values: this.numbers ?? this.cells, present } };
-  }
-
-  grow(capacity: number): void {
-    this.present = grown(this.present, capacity);
-    if (this.numbers !== undefined) this.numbers = grown(this.numbers, capacity);
-    else while (this.cells.length < capacity) this.cells.push(0);
-  }
-
-  private asCells(numbers: Float64Array): Cell[] {
-    this.cells = Array.from(numbers);
-    this.numbers = undefined;
-    return this.cells;
+    for (let start = 0; start < numbers.length; start += before) {
+      this.present.set(present.subarray(start, start + before), 2 * start);
+      this.numbers.set(numbers.subarray(start, start + before), 2 * start);
+    }
+    for (const cells of this.cells) while (cells !== undefined && cells.length < capacity) cells.push(0);
   }
 }
