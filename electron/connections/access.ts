@@ -9,6 +9,9 @@ import { loginUrlsOf, type ConnectionSecrets, type ConnectionSettings, type Deto
 export type Certificates = Pick<ConnectionSettings, 'ca' | 'certificate' | 'skipVerify'> &
   Pick<ConnectionSecrets, 'clientKey'>;
 
+/** Web firewalls refuse a request that names no program. */
+const userAgent = { 'user-agent': 'KapacitorLab' };
+
 /** The settings for one of a connection's addresses. They have no login unless it was given for that address. */
 export function settingsFor(url: string, settings: ConnectionSettings): ConnectionSettings {
   return loginUrlsOf(settings).includes(url) ? settings : { ...settings, login: 'none', user: null };
@@ -22,7 +25,7 @@ export function accessTo(
   detour: Detour,
 ): Required<Access> {
   const agent = agentFor(url, { ...settings, clientKey: secrets.clientKey }, detour);
-  return { agent, headers: loginHeaders(settings, secrets), isCompressed: true };
+  return { agent, headers: { ...userAgent, ...loginHeaders(settings, secrets) }, isCompressed: true };
 }
 
 /** Makes a pool of connections to one server, which go through the detour if there is one. */
@@ -36,7 +39,7 @@ export function agentFor(url: string, certificates: Certificates, detour: Detour
 }
 
 /** Turns a connection's TLS settings into Node's options. */
-export function tlsOptions({ ca, certificate, skipVerify, clientKey }: Certificates) {
+function tlsOptions({ ca, certificate, skipVerify, clientKey }: Certificates) {
   return systemAuthorities.addedTo({
     rejectUnauthorized: !skipVerify,
     ...(ca === null ? {} : { ca }),

@@ -5,7 +5,6 @@ import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import type { ApiClient, Audit } from '../../member/api/client.ts';
 import { failureCause } from '../deploy/server/read-failure.ts';
 import type { ReachedMember } from '../deploy/server/reached-member.ts';
-import { realNetwork } from './probe/probe-network.ts';
 import { RemoteCluster, type RemoteOptions } from './remote-cluster.ts';
 
 /** Clients for the members of one cluster. The caller must close it. */
@@ -33,7 +32,7 @@ export async function reachAllMembers(
   allowsAway: boolean,
 ): Promise<Result<AllMembers, string>> {
   const { store } = options;
-  const cluster = new RemoteCluster({ ...options, network: realNetwork, stepLimitMs, onNoticed: () => undefined });
+  const cluster = new RemoteCluster({ ...options, stepLimitMs, onNoticed: () => undefined });
   await store.until(() => cluster.isKnown, reachLimitMs);
 
   // One failed request must not leave a member out.

@@ -9,7 +9,6 @@ import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { StateStore } from '../watch/state-store.ts';
 import { reachAllMembers } from './all-members.ts';
 import { ConnectionRegistry, readConnections } from './connection-registry.ts';
-import { realNetwork } from './probe/probe-network.ts';
 import { fromAnyMember } from './read-connection.ts';
 import { RemoteCluster } from './remote-cluster.ts';
 import { memorySecrets } from './secrets/memory-secrets.ts';
@@ -20,7 +19,7 @@ const optionsFor = (settings) => ({ settings, secrets: {}, store: new StateStore
 function nextFound(options) {
   let cluster;
   return new Promise((resolve) => {
-    cluster = new RemoteCluster({ ...options, network: realNetwork, onNoticed: () => undefined, onFound: resolve });
+    cluster = new RemoteCluster({ ...options, onNoticed: () => undefined, onFound: resolve });
   }).finally(() => cluster.close());
 }
 

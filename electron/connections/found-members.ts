@@ -5,8 +5,7 @@
 import { z } from 'zod';
 import { formatVersions } from '../../member/base/files/format-version.ts';
 import { foundMember, type ConnectionSettings, type FoundMember } from '../contract/connections.ts';
-import { savedJson } from '../system/saved-file.ts';
-import { writeWhole } from '../system/write-whole.ts';
+import { savedJson, writeSaved } from '../system/saved-file.ts';
 
 const entry = z.object({ name: z.string(), route: z.string(), members: z.array(foundMember).readonly() });
 const fileSchema = z.object({ connections: z.array(entry) });
@@ -43,6 +42,6 @@ export class FoundMembers {
 
     this.entries = connections;
     const text = `${JSON.stringify({ version: formatVersions.foundMembers, connections }, null, 2)}\n`;
-    if (!this.isNewer) await writeWhole(this.file, text);
+    if (!this.isNewer) await writeSaved(this.file, text);
   }
 }

@@ -3,7 +3,6 @@ import { StateStore } from '../watch/state-store.ts';
 import { aConnection } from '../contract/testing/states.ts';
 import { fakeKapacitor } from '../deploy/testing/fake-kapacitor.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
-import { realNetwork } from './probe/probe-network.ts';
 import { readConnection } from './read-connection.ts';
 import { RemoteCluster } from './remote-cluster.ts';
 
@@ -13,7 +12,7 @@ it('sends a login only to the address that it was given for', async () => {
   const settings = aConnection({ urls, login: 'password', user: 'ops', loginUrls: [guarded.url] });
   const secrets = { password: 'pw' };
   const store = new StateStore(connectionHost(settings));
-  const cluster = new RemoteCluster({ settings, secrets, store, network: realNetwork, onNoticed: () => undefined });
+  const cluster = new RemoteCluster({ settings, secrets, store, onNoticed: () => undefined });
   onTestFinished(async () => {
     cluster.close();
     await Promise.all([open.close(), guarded.close()]);

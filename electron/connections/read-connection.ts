@@ -6,7 +6,7 @@ import { getTaskDefinition } from '../../member/api/routes/definitions.ts';
 import type { ScriptVersion } from '../contract/jobs/backtest.ts';
 import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import type { ApiClient } from '../../member/api/client.ts';
-import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
+import { namingProxy, type ConnectionSecrets, type ConnectionSettings } from '../contract/connections.ts';
 import type { InfluxSections } from '../contract/influx-sections.ts';
 import { withFluxTasks } from '../deploy/server/flux-tasks.ts';
 import { readDefinitions, type Definitions } from '../deploy/server/definitions.ts';
@@ -16,6 +16,7 @@ import type { LongWork } from '../deploy/server/reached-member.ts';
 import { quickRead } from '../watch/cluster-watch.ts';
 import { accessTo, settingsFor } from './access.ts';
 import { readServices, type Services } from './alert-services.ts';
+import { proxyDetour } from './proxy-detour.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
 import { readInfluxSections } from './used-influx.ts';
 
@@ -97,11 +98,15 @@ export async function fromAnyMember<T>(
       const entrance = await tunnel?.entranceTo(url);
       if (entrance?.ok === false) return err(`${entrance.error.cause} ${entrance.error.text}`.trim());
 
-      const access = accessTo(url, settingsFor(via, settings), secrets, entrance?.value ?? null);
+      const detour = entrance ?? (settings.usesProxy === true ? proxyDetour(url) : ok(null));
+      if (!detour.ok) return detour;
+
+      const access = accessTo(url, settingsFor(via, settings), secrets, detour.value);
       const isMember = clusterId === null || (await confirmCluster(pollingClient(url, access), clusterId));
       if (isMember) {
         const api = retryingClient(url, access);
         last = api.ok ? await read(api.value) : api;
+        if (!last.ok) last = err(namingProxy(last.error, detour.value));
       }
 
       access.agent.destroy();

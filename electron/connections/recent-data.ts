@@ -3,7 +3,7 @@ import { err, type Result } from '../../member/base/errors/result.ts';
 import { chooseInflux, type InfluxAccess, type InfluxSource } from '../deploy/server/influx-access.ts';
 import { askInflux, withoutLogin, type AskInflux } from '../watch/subscriptions.ts';
 import { agentFor } from './access.ts';
-import type { Detour } from '../contract/connections.ts';
+import { namingProxy, type Detour } from '../contract/connections.ts';
 
 /**
  * Connects to the cluster's InfluxDB, runs `read`, and disconnects. `used` is what a member says. It reveals only
@@ -27,5 +27,6 @@ export async function readFromInflux<T>(
   if (!detour.ok) return detour;
 
   const agent = agentFor(url, { ca: null, certificate: null, skipVerify }, detour.value);
-  return read((statement) => askInflux(url, statement, { agent })).finally(() => agent.destroy());
+  const found = await read((statement) => askInflux(url, statement, { agent })).finally(() => agent.destroy());
+  return found.ok ? found : err(namingProxy(found.error, detour.value));
 }

@@ -2,9 +2,9 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { StateStore } from '../watch/state-store.ts';
 import type { HostState } from '../contract/state.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
-import { realNetwork } from './probe/probe-network.ts';
 import { RemoteCluster } from './remote-cluster.ts';
 import { aConnection } from '../contract/testing/states.ts';
+import { holdLookups } from './testing/held-lookup.ts';
 import { someMember, type SomeMember } from './testing/some-member.ts';
 
 const open: { close: () => void | Promise<void> }[] = [];
@@ -18,12 +18,10 @@ async function member(id: string, others: (() => readonly SomeMember[]) | null):
   return made;
 }
 
-const connect = (...urls: string[]) => connectThrough(realNetwork, urls);
-
-function connectThrough(network, urls: string[]): StateStore {
+function connect(...urls: string[]): StateStore {
   const settings = aConnection({ urls });
   const store = new StateStore(connectionHost(settings));
-  const cluster = new RemoteCluster({ settings, secrets: {}, store, network, onNoticed: () => undefined });
+  const cluster = new RemoteCluster({ settings, secrets: {}, store, onNoticed: () => undefined });
   open.push({ close: () => cluster.close() });
   return store;
 }
@@ -82,7 +80,6 @@ describe('a remote cluster', () => {
         settings,
         secrets: {},
         store,
-        network: realNetwork,
         onNoticed: () => undefined,
       });
       open.push({ close: () => cluster.close() });
@@ -113,12 +110,10 @@ describe('a remote cluster', () => {
     const all: SomeMember[] = [];
     all.push(await member('a', () => all), await member('b', () => all));
     const given = [all[0].url, all[1].url.replace('127.0.0.1', 'localhost')];
-    let letThrough;
-    const held = new Promise((resolve) => (letThrough = resolve));
-    const resolve = async (host) => (host === 'localhost' ? held : host);
-    const store = connectThrough({ ...realNetwork, resolve }, given);
+    const letThrough = holdLookups();
+    const store = connect(...given);
     expect(await store.until(({ members }) => members.some(({ id }) => id === 'b'), 20_000)).toBe(true);
-    letThrough('127.0.0.1');
+    letThrough();
     expect(await store.until(({ members }) => members.length === 2, 40_000)).toBe(true);
     expect(store.state.members.map(({ api }) => api)).toEqual(given);
   });

@@ -28,7 +28,7 @@ import { accessTo, settingsFor } from './access.ts';
 import { ForeignTopics } from './foreign-topics.ts';
 import { nameFor } from './member-names.ts';
 import { probe } from './probe/probe.ts';
-import type { ProbeNetwork } from './probe/probe-network.ts';
+import { proxyDetour } from './proxy-detour.ts';
 import type { RemoteMembers } from './remote-comparison.ts';
 import type { RemoteLogs } from './remote-logs.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
@@ -50,7 +50,6 @@ export interface RemoteOptions {
   readonly settings: ConnectionSettings;
   readonly secrets: ConnectionSecrets;
   readonly store: StateStore;
-  readonly network: ProbeNetwork;
   readonly onNoticed: (noticed: readonly Noticed[]) => void;
   /** Is told which members are ours, so that it can follow their logs. */
   readonly logs?: RemoteLogs;
@@ -216,7 +215,7 @@ export class RemoteCluster {
 
   /** The way to another server in the cluster's network. */
   async detourTo(url: string): Promise<Result<Detour, string>> {
-    if (this.tunnel === null) return ok(null);
+    if (this.tunnel === null) return this.options.settings.usesProxy === true ? proxyDetour(url) : ok(null);
 
     const entrance = await this.tunnel.entranceTo(url);
     return entrance.ok ? entrance : err(entrance.error.cause);
@@ -302,19 +301,16 @@ export class RemoteCluster {
     if (member.timer !== null) clearTimeout(member.timer);
     member.timer = null;
 
-    if (this.tunnel !== null) {
-      const entrance = await this.tunnel.entranceTo(member.url);
-      if (this.isGone(member)) return;
-      if (!entrance.ok) {
-        const { cause, text } = entrance.error;
-        const step = { id: 'tunnel', state: 'failed', detail: text, ms: null } as const;
-        member.report = { url: member.url, at: Date.now(), steps: [step], cause, version: null };
-        return this.retry(member);
-      }
-
-      if (JSON.stringify(entrance.value) !== JSON.stringify(member.detour)) member.access = null;
-      member.detour = entrance.value;
+    const detour = await this.detourTo(member.url);
+    if (this.isGone(member)) return;
+    if (!detour.ok) {
+      const step = { id: 'tunnel', state: 'failed', detail: this.tunnel?.failure?.text ?? '', ms: null } as const;
+      member.report = { url: member.url, at: Date.now(), steps: [step], cause: detour.error, version: null };
+      return this.retry(member);
     }
+
+    if (JSON.stringify(detour.value) !== JSON.stringify(member.detour)) member.access = null;
+    member.detour = detour.value;
 
     const { url } = member;
     const report = await this.probeMember(member);
@@ -349,13 +345,12 @@ export class RemoteCluster {
   /** Probes a member. A remembered one is dropped if its address now belongs to another cluster. */
   private async probeMember(member: RemoteMember): Promise<ProbeReport> {
     const { url, via, detour } = member;
-    const { settings, secrets, network } = this.options;
+    const { settings, secrets } = this.options;
     const report = await probe({
       url,
       settings: settingsFor(via, settings),
       secrets,
       detour,
-      network,
       stepLimitMs: this.options.stepLimitMs,
     });
     if (report.cause !== null || !member.isRecalled) return report;

@@ -6,7 +6,6 @@ import { verdictOf, verdictText } from '../contract/verdict/verdict.ts';
 import { connectionHost } from '../host/gateways/connection-gateway.ts';
 import { StateStore } from '../watch/state-store.ts';
 import { askInflux } from '../watch/subscriptions.ts';
-import { realNetwork } from './probe/probe-network.ts';
 import { readRaised } from './raised-alerts.ts';
 import { RemoteCluster } from './remote-cluster.ts';
 import { Surveys } from './surveys.ts';
@@ -20,7 +19,7 @@ async function surveyed({ hasInflux = true, failures = {} } = {}) {
   for (const [path, statuses] of Object.entries(failures)) recorded.servers[1].failures.set(path, [...statuses]);
   const settings = aConnection({ urls: recorded.servers.map(({ url }) => url), login: 'none' });
   const store = new StateStore(connectionHost(settings));
-  const cluster = new RemoteCluster({ settings, secrets: {}, store, network: realNetwork, onNoticed: () => undefined });
+  const cluster = new RemoteCluster({ settings, secrets: {}, store, onNoticed: () => undefined });
   onTestFinished(() => {
     cluster.close();
     recorded.stop();

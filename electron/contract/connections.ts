@@ -16,7 +16,8 @@ const pem = z
 
 export const tunnelSettings = z.strictObject({
   host: z.string().regex(/^[^\s-]\S*$/, 'must be a host name or an address'),
-  port: z.number().int().min(1).max(65_535),
+  /** If null, ssh takes the port from the user's SSH configuration. */
+  port: z.number().int().min(1).max(65_535).nullable(),
   user: z
     .string()
     .regex(/^[^\s-]\S*$/, 'must be a user name')
@@ -62,6 +63,8 @@ export const connectionSettings = z.strictObject({
   isReplayOff: z.boolean().exactOptional(),
   /** The members that were found the last time. Only the host sets this, never a page or an imported file. */
   found: z.array(foundMember).readonly().exactOptional(),
+  /** Set for the addresses on a command line, which follow HTTP_PROXY. It is never saved. */
+  usesProxy: z.literal(true).exactOptional(),
 });
 
 /**
@@ -161,7 +164,24 @@ const taskVersion = z.object({
 });
 
 /** Where to connect instead of the member's own address. Null means a direct connection. */
-export type Detour = { readonly socketPath: string } | { readonly host: string; readonly port: number } | null;
+export type Detour =
+  | { readonly socketPath: string }
+  | { readonly host: string; readonly port: number }
+  | { readonly proxyEnv: { readonly HTTP_PROXY: string; readonly HTTPS_PROXY: string } }
+  | null;
+
+/** The `host:port` of the detour's proxy. Null if it has none. */
+export function proxyOf(detour: Detour): string | null {
+  if (detour === null || !('proxyEnv' in detour)) return null;
+  return detour.proxyEnv.HTTP_PROXY.split('/')[2]?.split('@').at(-1) ?? null;
+}
+
+/** Adds the proxy to an error, if the request has gone through one. Node's own mention of it may have a login. */
+export function namingProxy(error: string, detour: Detour): string {
+  const proxy = proxyOf(detour);
+  if (proxy === null) return error;
+  return `${error.replace(/ via \S+/, '')} (through the proxy ${proxy}; NO_PROXY lists the servers to reach directly)`;
+}
 
 /** The result of a check that runs before anything in the cluster is changed. */
 export const rolloutCheck = z.object({

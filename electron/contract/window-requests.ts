@@ -24,10 +24,10 @@ export const windowRequests = {
     z.object({ clusterId: z.string().nullable(), state: connectionState }),
     false,
   ),
-  /** Parses an address in any format that KAPACITOR_URL allows. */
-  'connections.readAddress': call(
+  /** Parses addresses as the commands do. Spaces or commas separate them. */
+  'connections.readAddresses': call(
     z.object({ text: z.string().max(8_192) }),
-    z.object({ url: z.string(), user: z.string().nullable(), password: z.string().nullable() }),
+    z.array(z.object({ url: z.string(), user: z.string().nullable(), password: z.string().nullable() })),
     false,
   ),
   /**

@@ -260,6 +260,7 @@ export class PageHost implements WireServer {
       ...draftCalls(join(this.home, 'drafts.json')),
       ...connectionCalls({
         book: this.book,
+        home: this.home,
         isLab: (name) => existsSync(join(this.home, name)) || this.gateways.some(({ folder }) => folder.name === name),
         isRollingOut: (name) => this.connections.get(name)?.isRollingOut === true,
         onChanged: (names) => this.connectionsChanged(names),

@@ -1,11 +1,14 @@
-/** Reads the files that the app saves for itself. People edit and restore these too, so they are decoded like any other. */
+/** Reads and writes the files that the app saves for itself. People edit and restore these too, so they are decoded like any other. */
 import fs from 'node:fs';
+import { mkdir, readlink, realpath } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { errorText } from '../../member/base/errors/error-text.ts';
 import { formatVersions, newerFile } from '../../member/base/files/format-version.ts';
 import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { parseJson } from '../../member/base/files/text-checks.ts';
 import { readTextFile } from '../../member/base/files/text-file.ts';
+import { writeWhole } from './write-whole.ts';
 
 type Format = keyof typeof formatVersions;
 
@@ -20,6 +23,21 @@ export function savedText(file: string, limitBytes?: number): string | null {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return null;
     throw error;
   }
+}
+
+/** Replaces a file, which only its owner may then read. If it is a link, as into a folder of dotfiles, the link stays. */
+export async function writeSaved(file: string, content: string): Promise<void> {
+  await mkdir(dirname(file), { recursive: true, mode: 0o700 });
+  await writeWhole(await linkTarget(file), content);
+}
+
+/** Unlike `realpath`, it also follows a link to a file that doesn't exist yet. */
+async function linkTarget(file: string): Promise<string> {
+  // This throws if links form a loop.
+  if (fs.statSync(file, { throwIfNoEntry: false }) !== undefined) return realpath(file);
+  if (fs.lstatSync(file, { throwIfNoEntry: false }) === undefined) return file;
+
+  return linkTarget(resolve(await realpath(dirname(file)), await readlink(file)));
 }
 
 export interface SavedFileError {

@@ -35,8 +35,8 @@ export interface HttpCall extends Access {
   readonly signal?: AbortSignal;
   /** If true, the server's TLS certificate is not verified. */
   readonly skipVerify?: boolean;
-  /** A connection that is open already. The URL must have `http:`, even if the connection has TLS. */
-  readonly socket?: Socket;
+  /** Gets the request's socket, to watch how far it gets. */
+  readonly onSocket?: (socket: Socket) => void;
 }
 
 const largestBodyBytes = 256 << 20;
@@ -51,7 +51,7 @@ export async function httpCall(url: string, call: HttpCall = {}): Promise<Result
 export function httpExchange(url: string, call: HttpCall): Promise<Result<HttpAnswer, Error>> {
   const timeoutMs = call.timeoutMs ?? 5_000;
 
-  return new Promise((resolve) => {
+  const exchange = new Promise<Result<HttpAnswer, Error>>((resolve) => {
     const outgoing = openRequest(url, call, (response) => {
       const chunks: Buffer[] = [];
       response.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -67,13 +67,17 @@ export function httpExchange(url: string, call: HttpCall): Promise<Result<HttpAn
       clearTimeout(timer);
       resolve(err(error));
     });
+    if (call.onSocket !== undefined) outgoing.once('socket', call.onSocket);
     outgoing.end(call.body);
   });
+
+  // Node throws at once if it can't use a client key or a header.
+  return exchange.catch((error: unknown) => err(error instanceof Error ? error : new Error(errorText(error))));
 }
 
 /** Starts a request whose response is read as it comes. The caller must end the request, and handle its errors. */
 export function openRequest(url: string, call: HttpCall, answer: (response: IncomingMessage) => void): ClientRequest {
-  const { socket, agent } = call;
+  const { agent } = call;
   const isSecure = url.startsWith('https:');
   const tls = { rejectUnauthorized: call.skipVerify !== true };
 
@@ -81,7 +85,6 @@ export function openRequest(url: string, call: HttpCall, answer: (response: Inco
     method: call.method ?? 'GET',
     agent,
     signal: call.signal,
-    ...(socket === undefined ? {} : { createConnection: () => socket }),
     // An agent has its own certificates.
     ...(isSecure && agent === undefined ? systemAuthorities.addedTo(tls) : tls),
     headers: {
@@ -115,7 +118,7 @@ function decodeAnswer(
 }
 
 /** If a host name resolves to several addresses, the failure is an AggregateError, which has no message of its own. */
-function describeError(error: Error): string {
+export function describeError(error: Error): string {
   if (!(error instanceof AggregateError)) return error.message;
   return error.errors.map(errorText).join('; ');
 }

@@ -1,11 +1,8 @@
 /** Settings stored by the desktop app itself. The page's settings are in a separate file. */
-import { mkdir } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { z } from 'zod';
 import { errorText } from '../../member/base/errors/error-text.ts';
 import { formatVersions } from '../../member/base/files/format-version.ts';
-import { savedJson } from '../system/saved-file.ts';
-import { writeWhole } from '../system/write-whole.ts';
+import { savedJson, writeSaved } from '../system/saved-file.ts';
 import { placementSchema } from './window-placement.ts';
 
 /** A corrupt setting is ignored and does not affect the others. */
@@ -59,7 +56,6 @@ export class DesktopSettings {
 
   private async write(text: string): Promise<void> {
     if (this.file === null) return;
-    await mkdir(dirname(this.file), { recursive: true, mode: 0o700 });
-    await writeWhole(this.file, text);
+    await writeSaved(this.file, text);
   }
 }

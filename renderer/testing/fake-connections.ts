@@ -152,10 +152,11 @@ export function connectionAnswers(state: () => HostState): ConnectionCalls {
       clusterId: '5f21c0aa',
       state: state().connection ?? { settings, reach: [], lacks: [], rollout: null, tunnel: null },
     }),
-    'connections.readAddress': async ({ text }) => {
-      const { origin, username, password } = new URL(text);
-      return { url: origin, user: username || null, password: password || null };
-    },
+    'connections.readAddresses': async ({ text }) =>
+      (text.match(/\S+/g) ?? []).map((word) => {
+        const { origin, username, password } = new URL(word);
+        return { url: origin, user: username || null, password: password || null };
+      }),
     'connections.contents': async () => ({
       items: [
         { kind: 'task', id: 'cpu_high', topic: null, detail: 'stream, telegraf', problem: null },

@@ -1,6 +1,6 @@
 /** Reads which cluster an option names, as every command of `kapacitor-lab` takes it. Has no side effects. */
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
-import { readAddress, type Address } from '../../connections/address.ts';
+import { readAddress, splitAddresses, type Address } from '../../connections/address.ts';
 import { connectionName } from '../../contract/connections.ts';
 
 /** A saved connection, or addresses. Those that have a login all have the same one. */
@@ -8,13 +8,13 @@ export type NamedCluster = { readonly connection: string } | { readonly addresse
 
 /** Parses `texts`, the values of `option`. An error repeats none of them, because they may have a password. */
 export function namedCluster(option: string, texts: readonly string[]): Result<NamedCluster, string> {
-  const words = texts.flatMap((text) => text.split(separatorIn(text))).map((word) => word.trim());
+  const words = texts.flatMap(splitAddresses);
   const [first = '', ...others] = words;
   if (others.length === 0 && connectionName.safeParse(first).success) return ok({ connection: first });
 
   const addresses: Address[] = [];
   for (const word of words) {
-    const address = parseClusterAddress(word);
+    const address = readAddress(word);
     if (!address.ok) return err(`${option}: ${address.error}`);
     addresses.push(address.value);
   }
@@ -24,21 +24,6 @@ export function namedCluster(option: string, texts: readonly string[]): Result<N
     return err(`the addresses in ${option} have different logins; all members must accept the same one`);
 
   return ok({ addresses });
-}
-
-/** Matches the commas between addresses. A password may have commas too, before an `@` or in the parameter `p`. */
-function separatorIn(text: string): RegExp {
-  if (text.includes('@')) return /,(?=\s*https?:\/\/)/;
-  return text.includes('?') ? /,(?=\s*(?:https?:\/\/|[\w.-]+:\d))/ : /,/;
-}
-
-/** Parses one address. As in KAPACITOR_URL, a whole URL without a port means the scheme's own port. */
-export function parseClusterAddress(text: string): Result<Address, string> {
-  const address = readAddress(text);
-  if (!address.ok || !/^https?:\/\//i.test(text) || !URL.canParse(text)) return address;
-
-  const url = address.value.url.replace(/\/\/[^/]*/, `//${new URL(text).host}`);
-  return ok({ ...address.value, url });
 }
 
 /** How to name this cluster on another command line. A login in an address is left out. */

@@ -91,6 +91,7 @@ function serveConnectionCalls(book: Parameters<typeof connectionCalls>[0]['book'
   const { home, output } = context;
   const calls = connectionCalls({
     book,
+    home,
     isLab: () => false,
     isRollingOut: () => false,
     onChanged: () => undefined,

@@ -4,7 +4,8 @@
 import { ping } from '../../../member/api/routes/server.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { ApiClient } from '../../../member/api/client.ts';
-import { loginHeaders } from '../../connections/access.ts';
+import { agentFor, loginHeaders } from '../../connections/access.ts';
+import { proxyDetour } from '../../connections/proxy-detour.ts';
 import { pagesText, readSharing } from '../../deploy/server/script-sharing.ts';
 import { connectControl } from '../../host/control/control-client.ts';
 import { copyDefinitions, type CopyTarget } from '../../deploy/write/copy.ts';
@@ -325,5 +326,9 @@ function parseTarget(
 
   const { url, user, password } = withLogin(address, variables);
   const headers = loginHeaders({ login: user === null ? 'none' : 'password', user }, { password });
-  return retryingClient(url, { skipVerify, headers });
+  const detour = proxyDetour(url);
+  if (!detour.ok) return detour;
+
+  const agent = agentFor(url, { ca: null, certificate: null, skipVerify }, detour.value);
+  return retryingClient(url, { agent, headers });
 }

@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorText } from '../../../member/base/errors/error-text.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
-import type { Address } from '../../connections/address.ts';
+import { readAddress, type Address } from '../../connections/address.ts';
 import { ConnectionRegistry } from '../../connections/connection-registry.ts';
 import { desktopSecrets } from '../../connections/secrets/desktop-secrets.ts';
 import { memorySecrets } from '../../connections/secrets/memory-secrets.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../../contract/connections.ts';
-import { parseClusterAddress, type NamedCluster } from '../arguments/cluster-argument.ts';
+import type { NamedCluster } from '../arguments/cluster-argument.ts';
 import type { Variables } from '../arguments/options.ts';
 import { ask } from '../output/questions.ts';
 
@@ -209,7 +209,7 @@ function choiceHint(connections: readonly ConnectionSettings[]): string {
 function addressedTarget(addresses: readonly Address[], environment: Variables): ClusterTarget {
   const urls = [...new Set(addresses.map(({ url }) => url))];
   const login = addresses.find(({ user }) => user !== null);
-  const fromVariable = parseClusterAddress(environment['KAPACITOR_URL'] ?? '');
+  const fromVariable = readAddress(environment['KAPACITOR_URL'] ?? '');
   const fallbackLogin = fromVariable.ok && urls.includes(fromVariable.value.url) ? fromVariable.value : undefined;
   const { user = null, password = null } = login ?? fallbackLogin ?? {};
 
@@ -226,6 +226,7 @@ function addressedTarget(addresses: readonly Address[], environment: Variables):
     isReadOnly: false,
     isProduction: false,
     notifies: false,
+    usesProxy: true,
   };
   return { settings, secrets: { password } };
 }

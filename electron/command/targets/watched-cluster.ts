@@ -1,6 +1,5 @@
 /** Reads a remote cluster's state for the commands that judge it: `status` and `ok-to-stop`. */
 import { ok, type Result } from '../../../member/base/errors/result.ts';
-import { realNetwork } from '../../connections/probe/probe-network.ts';
 import { ReadBudget } from '../../connections/read-budget.ts';
 import { RemoteCluster } from '../../connections/remote-cluster.ts';
 import { Surveys } from '../../connections/surveys.ts';
@@ -34,7 +33,7 @@ export async function watchCluster(
   onConnecting?.();
 
   const store = new StateStore(connectionHost(target.value.settings));
-  const remote = new RemoteCluster({ ...target.value, store, network: realNetwork, onNoticed: () => undefined });
+  const remote = new RemoteCluster({ ...target.value, store, onNoticed: () => undefined });
   await store.until(() => remote.isKnown, reachLimitMs);
 
   // A busy member may need longer than one probe allows to check a login for the first time.

@@ -1,4 +1,6 @@
 /** `kapacitor-lab backtest`: says how often a script would have paged somebody. It only reads. */
+import { proxyDetour } from '../../connections/proxy-detour.ts';
+import type { HostAdditions } from '../../contract/jobs.ts';
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, extname, resolve } from 'node:path';
 import type {
@@ -84,7 +86,7 @@ type BacktestOrder = OrderOf<typeof syntax>;
 export const backtestCommand = command({ ...syntax, run: runBacktest });
 
 /** Which InfluxDB is read, and for which time. */
-type Range = Pick<BacktestJob, 'influx' | 'skipVerify' | 'fromMs' | 'toMs'>;
+type Range = Pick<BacktestJob, 'influx' | 'skipVerify' | 'fromMs' | 'toMs'> & Pick<HostAdditions, 'detour'>;
 type Ended = Result<void, string>;
 
 const minuteMs = 60_000;
@@ -184,7 +186,10 @@ async function resolveRange(order: BacktestOrder, context: Context): Promise<Res
   const toMs = untilMs ?? Math.floor(Date.now() / minuteMs) * minuteMs;
   const influx = chooseInflux({ address: address.value, variables: process.env });
   if (!influx.ok) return influx;
-  return ok({ influx: influx.value, skipVerify, fromMs: toMs - lastMs, toMs });
+
+  const detour = proxyDetour(influx.value);
+  if (!detour.ok) return detour;
+  return ok({ influx: influx.value, detour: detour.value, skipVerify, fromMs: toMs - lastMs, toMs });
 }
 
 async function resolveInfluxAddress(

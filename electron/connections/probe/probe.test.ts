@@ -1,13 +1,14 @@
+import { createPrivateKey } from 'node:crypto';
 import { createServer, type RequestListener } from 'node:http';
 import { createServer as createSecure } from 'node:https';
-import { type AddressInfo, connect, createServer as createListener, type Server, type Socket } from 'node:net';
-import { afterEach, describe, expect, it } from 'vitest';
+import { type AddressInfo, connect, createServer as createListener, type Server, Socket } from 'node:net';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { ProbeReport, ProbeStepName } from '../../contract/connections.ts';
+import { answerLookups } from '../testing/held-lookup.ts';
 import { testAuthority } from '../testing/certificates.contract.ts';
 import { aConnection } from '../../contract/testing/states.ts';
 import { explainFailure } from './causes.ts';
 import { probe, type ProbeOptions } from './probe.ts';
-import { realNetwork, type ProbeNetwork } from './probe-network.ts';
 
 const authority = testAuthority('Example CA');
 const good = authority.sign('localhost');
@@ -45,7 +46,6 @@ async function probed(url: string, part: Partial<ProbeOptions> = {}): Promise<Pr
     settings: aConnection(viewer),
     secrets: { password: 'right' },
     detour: null,
-    network: realNetwork,
     stepLimitMs: 20_000,
     ...part,
   });
@@ -74,22 +74,59 @@ describe('a probe', () => {
     expect(report.steps[4]?.detail).toContain('Example CA');
   });
 
-  it.each<[string, Partial<ProbeNetwork>, ProbeStepName, string]>([
-    ['unknown name', { resolve: () => Promise.reject(system('ENOTFOUND')) }, 'name', 'could not be resolved'],
-    ['no name server', { resolve: () => Promise.reject(system('EAI_AGAIN')) }, 'name', 'DNS server is not responding'],
-    ['no route', { connect: () => Promise.reject(system('EHOSTUNREACH')) }, 'route', "can't be reached"],
-    ['dropped packets', { connect: () => new Promise(() => undefined) }, 'route', "can't be reached"],
-  ])('names the step and the cause: %s', async (_what, network, step, cause) => {
-    const report = await probed(`http://${step === 'name' ? 'kapacitor-1.example.com' : '10.9.8.7'}:9092`, {
-      network: { ...realNetwork, ...network },
-      stepLimitMs: 400,
+  it.each([
+    ['ENOTFOUND', 'could not be resolved'],
+    ['EAI_AGAIN', 'DNS server is not responding'],
+  ])('explains a lookup that fails with %s', async (code, cause) => {
+    answerLookups(() => Promise.reject(system(code)));
+    const report = await probed('http://kapacitor-1.invalid:9092');
+    expect([failedStep(report), report.cause]).toEqual(['name', expect.stringContaining(cause)]);
+  });
+
+  it.each([
+    ['there is no route', (socket: Socket) => socket.destroy(system('EHOSTUNREACH'))],
+    ['packets are dropped', () => undefined],
+  ])('blames the route if %s', async (_what, end) => {
+    const dial = vi.spyOn(Socket.prototype, 'connect').mockImplementation(function (this: Socket) {
+      setImmediate(end, this);
+      return Object.assign(this, { connecting: true });
     });
-    expect([failedStep(report), report.cause]).toEqual([step, expect.stringContaining(cause)]);
+    onTestFinished(() => dial.mockRestore());
+
+    const report = await probed('http://127.0.0.1:9092', { stepLimitMs: 400 });
+    expect([failedStep(report), report.cause]).toEqual(['route', expect.stringContaining("can't be reached")]);
+  });
+
+  it('tries all addresses of a name', async () => {
+    const port = await listening(createServer(member));
+    answerLookups(async () => ['::1', '127.0.0.1']);
+    expect(await probed(`http://both.invalid:${port}`)).toMatchObject({ cause: null, version: '1.5.4' });
+  });
+
+  it('names what is wrong with a client certificate', async () => {
+    const port = await listening(createSecure({ ...good, ca: authority.ca, requestCert: true }, member));
+    const own = authority.sign('client');
+    const locked = createPrivateKey(own.key).export({
+      type: 'pkcs8',
+      format: 'pem',
+      cipher: 'aes256',
+      passphrase: 'x',
+    });
+    const causeWith = async (certificate, clientKey) => {
+      const settings = aConnection({ ...viewer, certificate });
+      return (await probed(`https://localhost:${port}`, { settings, secrets: { password: 'right', clientKey } })).cause;
+    };
+
+    expect(await causeWith(own.cert, own.key)).toBeNull();
+    expect(await causeWith(null, null)).toContain('requires a client certificate');
+    expect(await causeWith(own.cert, null)).toContain('has no key');
+    expect(await causeWith(own.cert, locked)).toContain('passphrase');
+    expect(await causeWith(own.cert, good.key)).toContain('does not belong');
   });
 
   it('names the Local Network permission only on macOS', () => {
-    const place = { host: '10.9.8.7', port: 9092, protocol: 'http:' };
-    const causeOn = (os: NodeJS.Platform) => explainFailure('route', { code: 'EHOSTUNREACH', text: '' }, place, os);
+    const failure = { step: 'route', code: 'EHOSTUNREACH', text: '' } as const;
+    const causeOn = (os: NodeJS.Platform) => explainFailure(failure, new URL('http://10.9.8.7:9092'), null, os);
     expect(causeOn('darwin')).toContain('Privacy & Security, Local Network');
     expect(causeOn('linux')).not.toContain('Local Network');
   });

@@ -1,52 +1,26 @@
 /**
- * Tries to reach a member step by step, and reports which step fails and why. The steps are name lookup, route, port,
- * TLS, login and Kapacitor's response. Sends only GET requests. Each step has its own timeout, so the probe finishes
- * within ten seconds.
+ * Tries a member with the client that all other requests use, and reports which step fails and why. The steps are name
+ * lookup, route, port, TLS, login and Kapacitor's response. Sends only GET requests. Each step has its own timeout.
  */
-import type { Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
-import { basePath, pingPath } from '../../../member/api/paths.ts';
+import { pingPath } from '../../../member/api/paths.ts';
 import { isProtectedModeText } from '../../../member/api/protected-mode.ts';
 import { listTasks } from '../../../member/api/routes/tasks.ts';
-import { errorText } from '../../../member/base/errors/error-text.ts';
-import type {
-  ConnectionSecrets,
-  ConnectionSettings,
-  ProbeReport,
-  ProbeStep,
-  ProbeStepName,
-  Detour,
-} from '../../contract/connections.ts';
-import { probeStepNames } from '../../contract/connections.ts';
-import { httpExchange } from '../../watch/http-call.ts';
-import { loginHeaders, tlsOptions } from '../access.ts';
-import { explainFailure } from './causes.ts';
-import { connectThroughDetour, type ProbeNetwork } from './probe-network.ts';
+import { checkJson } from '../../../member/api/client.ts';
+import { parseJson } from '../../../member/base/files/text-checks.ts';
+import { proxyOf } from '../../contract/connections.ts';
+import type { ConnectionSecrets, ConnectionSettings, Detour, ProbeReport } from '../../contract/connections.ts';
+import type { HttpAnswer } from '../../watch/http-call.ts';
+import { accessTo } from '../access.ts';
+import { explainFailure, type ProbeFailure } from './causes.ts';
+import { keyFailure } from './client-key.ts';
+import { ProbeSteps } from './probe-steps.ts';
 
 export interface ProbeOptions {
   readonly url: string;
   readonly settings: ConnectionSettings;
   readonly secrets: ConnectionSecrets;
   readonly detour: Detour;
-  readonly network: ProbeNetwork;
   readonly stepLimitMs?: number | undefined;
-}
-
-/** Why a step failed. `code` is the system's error code, or one of our own. */
-export interface ProbeError {
-  readonly code: string;
-  readonly text: string;
-}
-
-/** Ends a probe at the step that has failed. */
-export class ProbeFailure extends Error implements ProbeError {
-  readonly code: string;
-  readonly text: string;
-  constructor(code: string, text: string) {
-    super(text);
-    this.code = code;
-    this.text = text;
-  }
 }
 
 const listOneTask = listTasks({ limit: 1, fields: ['link'] });
@@ -54,218 +28,82 @@ const usualStepLimitMs = 2_300;
 
 /** Probes one address. The report's `cause` is null if every step has succeeded. */
 export async function probe(options: ProbeOptions): Promise<ProbeReport> {
-  const { url } = options;
-  const { hostname, port, protocol } = new URL(url);
-  const host = hostname.replace(/^\[|\]$/g, '');
-  const portNumber = Number(port) || (protocol === 'https:' ? 443 : 80);
+  const { url, settings, secrets, detour, stepLimitMs = usualStepLimitMs } = options;
+  const access = accessTo(url, settings, secrets, detour);
+  const steps = new ProbeSteps(url, access, detour, stepLimitMs);
+  const outcome = await greet(steps, options).finally(() => access.agent.destroy());
 
-  const runner = new ProbeSteps(options.stepLimitMs ?? usualStepLimitMs);
-  let version: string | null = null;
-  let socket: Socket | null = null;
-  let failure: ProbeError | null = null;
-  try {
-    socket = await openSocket(runner, options, host, portNumber);
-    if (protocol === 'https:') {
-      const plain = socket;
-      socket = await runner.step(
-        'tls',
-        () => startTls(plain, host, options),
-        ({ text }) => text,
-      );
-    } else {
-      runner.skip('tls', 'not used by this address');
-    }
-    version = await runner.greet(socket, options);
-  } catch (error) {
-    if (!(error instanceof ProbeFailure)) throw error;
-    failure = error;
-  } finally {
-    socket?.destroy();
-  }
+  const lacks = lacksSecret(options) && ({ lacksSecret: true } as const);
+  if (!('step' in outcome)) return { url, at: Date.now(), steps: steps.report(), cause: null, ...outcome, ...lacks };
 
-  const steps = runner.report();
-  const failed = steps.find(({ state }) => state === 'failed');
-  const cause =
-    failure === null || failed === undefined
-      ? null
-      : explainFailure(failed.id, failure, { host, port: portNumber, protocol });
-  const report: ProbeReport = { url, at: Date.now(), steps, cause, version };
-  if (failure?.code === 'protected') return { ...report, isProtected: true };
-  return lacksSecret(options) ? { ...report, lacksSecret: true } : report;
+  // Only a failure of TLS, or a refusal after it, can be the key's fault.
+  const mayBeKey = url.startsWith('https:') && ['tls', 'kapacitor'].includes(outcome.step);
+  const failure = (mayBeKey ? keyFailure(settings.certificate, secrets.clientKey) : undefined) ?? outcome;
+  const cause = explainFailure(failure, new URL(url), proxyOf(detour));
+
+  const report = { url, at: Date.now(), steps: steps.report(failure), cause, version: null };
+  return failure.code === 'protected' ? { ...report, isProtected: true } : { ...report, ...lacks };
 }
 
 function lacksSecret({ settings: { login }, secrets }: ProbeOptions): boolean {
   return login !== 'none' && typeof secrets[login] !== 'string';
 }
 
-async function openSocket(runner: ProbeSteps, options: ProbeOptions, host: string, port: number): Promise<Socket> {
-  const { detour, network } = options;
-  if (detour !== null) {
-    // The far end of the tunnel resolves the host name and connects. We only learn whether both succeeded, so they are
-    // reported as one step.
-    const socket = await runner.step(
-      'tunnel',
-      (signal) => connectThroughDetour(detour, signal),
-      () => 'open',
-    );
-    for (const id of ['name', 'route', 'port'] as const) runner.skip(id, 'at the other end of the tunnel');
-    return socket;
-  }
+/** Pings the member, which needs no login, and then lists its tasks to test the login. */
+async function greet(steps: ProbeSteps, options: ProbeOptions): Promise<Pick<ProbeReport, 'version'> | ProbeFailure> {
+  const ping = await steps.get(pingPath);
+  if (!ping.ok) return ping.error;
+  // A second wrong login would only count against the user.
+  if (ping.value.status === 401) return refusalOf(ping.value, options);
 
-  runner.skip('tunnel', 'direct connection');
-  const address = await runner.step(
-    'name',
-    () => network.resolve(host),
-    (resolved) => resolved,
-  );
+  const list = await steps.get(listOneTask.path);
+  if (!list.ok) return list.error;
 
-  // A single connection attempt checks both the route and the port: even a refusal proves that the host can be reached.
-  return runner.connect((signal) => network.connect(address, port, signal), port);
+  // A reverse proxy may hide the version, or pass only some routes.
+  const version = versionIn(ping.value) ?? versionIn(list.value);
+  const isRefused = [401, 403].includes(list.value.status) || isRedirect(list.value);
+  if (isRefused || (version === null && !isTaskList(list.value))) return refusalOf(list.value, options);
+
+  const { login, user } = options.settings;
+  if (login === 'none') steps.skip('login', 'not needed');
+  else steps.pass('login', user ?? 'token');
+  steps.pass('kapacitor', version ?? 'version hidden');
+  return { version };
 }
 
-interface TlsSocket extends Socket {
-  readonly text: string;
+function versionIn({ headers }: HttpAnswer): string | null {
+  const version = headers['x-kapacitor-version'];
+  return typeof version === 'string' ? version : null;
 }
 
-function startTls(socket: Socket, host: string, { settings, secrets }: ProbeOptions): Promise<TlsSocket> {
-  return new Promise((resolve, reject) => {
-    const isAddress = /^[\d.]+$|:/.test(host);
-    const tls = connectTls({
-      ...tlsOptions({ ...settings, clientKey: secrets.clientKey }),
-      socket,
-      host,
-      ...(isAddress ? {} : { servername: host }),
-    });
+const isRedirect = ({ status, headers }: HttpAnswer): boolean =>
+  status >= 300 && status < 400 && headers.location !== undefined;
 
-    tls.once('secureConnect', () => {
-      tls.off('error', reject);
-      const { issuer } = tls.getPeerCertificate();
-      const issuerName = [issuer?.CN, issuer?.O].flat().find((name) => name !== undefined);
-      let text = tls.getProtocol() ?? 'TLS';
-      if (issuerName !== undefined) text += `, certificate by ${issuerName}`;
-      resolve(Object.assign(tls, { text }));
-    });
-    tls.once('error', reject);
-    tls.once('close', () => reject(new ProbeFailure('ECONNRESET', 'the connection was closed')));
-  });
+function isTaskList({ status, body }: HttpAnswer): boolean {
+  const json = parseJson(body);
+  return status === 200 && body.includes('"tasks"') && json.ok && checkJson(listOneTask, json.value).ok;
 }
 
-interface Greeting {
-  readonly status: number;
-  readonly version: string | null;
-  readonly body: string;
-}
+function refusalOf(answer: HttpAnswer, options: ProbeOptions): ProbeFailure {
+  const { status, headers } = answer;
+  const body = answer.body.slice(0, 10_000).trim();
+  const text = `${status} ${body}`.trim().slice(0, 200);
 
-/** Runs the probe's steps and records their results. Throws `ProbeFailure` at the first step that fails. */
-class ProbeSteps {
-  private readonly done = new Map<ProbeStepName, ProbeStep>();
-  private readonly limitMs: number;
-
-  constructor(limitMs: number) {
-    this.limitMs = limitMs;
+  if (isRedirect(answer)) {
+    // The query of a login page may hold a token.
+    const target = URL.parse(headers.location ?? '', options.url);
+    const place =
+      target === null ? 'another address' : target.origin + target.pathname.replace(/\/kapacitor\/v1.*/, '');
+    return { step: 'kapacitor', code: 'redirect', text: place };
   }
+  if (isProtectedModeText(body)) return { step: 'login', code: 'protected', text: body };
+  if (status >= 400 && /(?:SSL|client) certificate/i.test(body)) return { step: 'tls', code: 'BAD_CERTIFICATE', text };
+  if (/HTTP request (?:was sent )?to (?:an )?HTTPS/i.test(body)) return { step: 'kapacitor', code: 'needs-tls', text };
 
-  report(): ProbeStep[] {
-    return probeStepNames.map((id) => this.done.get(id) ?? { id, state: 'untried', detail: '', ms: null });
-  }
+  const hasLogin = options.settings.login !== 'none' && !lacksSecret(options);
+  if (status === 401) return { step: 'login', code: hasLogin ? '401' : 'no-login', text: body };
 
-  skip(id: ProbeStepName, detail: string): void {
-    this.done.set(id, { id, state: 'unused', detail, ms: null });
-  }
-
-  async step<T>(
-    id: ProbeStepName,
-    work: (signal: AbortSignal) => Promise<T>,
-    detailOf: (result: T) => string,
-  ): Promise<T> {
-    const { result, ms } = await this.timed(work);
-    if (result instanceof ProbeFailure) throw this.recordFailure(id, result, ms);
-    this.done.set(id, { id, state: 'ok', detail: detailOf(result), ms });
-    return result;
-  }
-
-  async connect(work: (signal: AbortSignal) => Promise<Socket>, port: number): Promise<Socket> {
-    const { result, ms } = await this.timed(work);
-    if (result instanceof ProbeFailure && result.code !== 'ECONNREFUSED') throw this.recordFailure('route', result, ms);
-    this.done.set('route', { id: 'route', state: 'ok', detail: 'host responds', ms });
-
-    if (result instanceof ProbeFailure) throw this.recordFailure('port', result, ms);
-    this.done.set('port', { id: 'port', state: 'ok', detail: String(port), ms });
-    return result;
-  }
-
-  /** Pings the member, which needs no login, and then lists its tasks to test the login. Returns the version. */
-  async greet(socket: Socket, options: ProbeOptions): Promise<string> {
-    const ping = await this.timed(() => sendGet(socket, options, pingPath));
-    if (ping.result instanceof ProbeFailure) throw this.recordFailure('kapacitor', ping.result, ping.ms);
-
-    const { login, user } = options.settings;
-    const refusalOf = (answer: { readonly status: number; readonly body: string }): ProbeFailure => {
-      if (isProtectedModeText(answer.body)) return new ProbeFailure('protected', answer.body);
-
-      const lacksLogin = (login === 'none' || lacksSecret(options)) && answer.status === 401;
-      return new ProbeFailure(lacksLogin ? 'no-login' : String(answer.status), answer.body);
-    };
-
-    const { version, status, body } = ping.result;
-    if (status === 401) throw this.recordFailure('login', refusalOf(ping.result), ping.ms);
-    if (version === null) {
-      const text = `${status} ${body}`.trim().slice(0, 200);
-      throw this.recordFailure('kapacitor', new ProbeFailure('not-kapacitor', text), ping.ms);
-    }
-
-    const list = await this.timed(() => sendGet(socket, options, listOneTask.path));
-    if (list.result instanceof ProbeFailure) throw this.recordFailure('kapacitor', list.result, list.ms);
-    if (list.result.status === 401 || list.result.status === 403)
-      throw this.recordFailure('login', refusalOf(list.result), list.ms);
-
-    if (login === 'none') this.skip('login', 'not needed');
-    else this.done.set('login', { id: 'login', state: 'ok', detail: user ?? 'token', ms: list.ms });
-    this.done.set('kapacitor', { id: 'kapacitor', state: 'ok', detail: version, ms: ping.ms });
-    return version;
-  }
-
-  private recordFailure(id: ProbeStepName, failure: ProbeFailure, ms: number): ProbeFailure {
-    this.done.set(id, { id, state: 'failed', detail: failure.text, ms });
-    return failure;
-  }
-
-  private async timed<T>(
-    work: (signal: AbortSignal) => Promise<T>,
-  ): Promise<{ readonly result: T | ProbeFailure; readonly ms: number }> {
-    const limit = new AbortController();
-    const startedAt = performance.now();
-
-    let timer: NodeJS.Timeout | undefined;
-    const timeout = new Promise<ProbeFailure>((resolve) => {
-      timer = setTimeout(() => {
-        resolve(new ProbeFailure('no-answer', `no response within ${this.limitMs / 1_000} s`));
-        limit.abort();
-      }, this.limitMs);
-    });
-
-    const result = await Promise.race([timeout, work(limit.signal).catch(toProbeFailure)]);
-    clearTimeout(timer);
-    return { result, ms: Math.round(performance.now() - startedAt) };
-  }
-}
-
-function toProbeFailure(error: unknown): ProbeFailure {
-  if (error instanceof ProbeFailure) return error;
-  const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown';
-  return new ProbeFailure(code, errorText(error));
-}
-
-async function sendGet(socket: Socket, { url, settings, secrets }: ProbeOptions, path: string): Promise<Greeting> {
-  const { host, pathname } = new URL(url);
-  const headers = { host, connection: 'keep-alive', ...loginHeaders(settings, secrets) };
-  const answer = await httpExchange(`http://${host}${pathname.replace(/\/$/, '')}${basePath}${path}`, {
-    socket,
-    headers,
-  });
-  if (!answer.ok) throw answer.error;
-
-  const { status, body } = answer.value;
-  const version = answer.value.headers['x-kapacitor-version'];
-  return { status, version: typeof version === 'string' ? version : null, body: body.slice(0, 10_000).trim() };
+  const isFromMember = versionIn(answer) !== null || body.startsWith('{');
+  if (status === 403 && isFromMember) return { step: 'login', code: '403', text: body };
+  return { step: 'kapacitor', code: String(status), text };
 }

@@ -31,9 +31,9 @@ export async function desktopSecrets(): Promise<SecretStore | null> {
     },
     async set(name, secret) {
       if (secret === null) {
-        // `secret-tool` exits with code 1 when deleting a secret that does not exist.
-        await runSecretTool(['clear', ...attributes(name)]);
-        return ok(undefined);
+        // `secret-tool` also exits with code 1 if there is no such secret, but then it prints nothing.
+        const { code, error } = await runSecretTool(['clear', ...attributes(name)]);
+        return code === 0 || error === '' ? ok(undefined) : err(`the key store did not delete the secret: ${error}`);
       }
 
       const { code, error } = await runSecretTool(

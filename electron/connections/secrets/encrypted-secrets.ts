@@ -1,12 +1,9 @@
 /** Stores secrets in a file, encrypted by the system's key store (for example through Electron's `safeStorage`). */
-import { mkdir } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { z } from 'zod';
 import { errorText } from '../../../member/base/errors/error-text.ts';
 import { formatVersions } from '../../../member/base/files/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
-import { savedJson } from '../../system/saved-file.ts';
-import { writeWhole } from '../../system/write-whole.ts';
+import { savedJson, writeSaved } from '../../system/saved-file.ts';
 import type { SecretStore } from './secret-store.ts';
 
 export interface Cipher {
@@ -39,8 +36,7 @@ export function encryptedSecrets(file: string, cipher: Cipher): EncryptedSecrets
         kept = { ...others, [name]: encrypted.toString('base64') };
       }
 
-      await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-      await writeWhole(file, `${JSON.stringify({ version: formatVersions.secrets, secrets: kept })}\n`);
+      await writeSaved(file, `${JSON.stringify({ version: formatVersions.secrets, secrets: kept })}\n`);
       return ok(undefined);
     } catch (error) {
       return err(`the system's key store did not accept the secret: ${errorText(error)}`);

@@ -2,6 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { aConnection } from '../../contract/testing/states.ts';
+import { ConnectionRegistry } from '../connection-registry.ts';
 import { encryptedSecrets } from './encrypted-secrets.ts';
 import { onDemandSecrets } from './on-demand-secrets.ts';
 
@@ -32,7 +34,7 @@ test('the key store is not asked until a connection with a secret is used', asyn
 test('without a key store, secrets stay in memory and stored ones survive', async () => {
   await start(true).secrets.set('prod', 'hunter2');
   const { secrets } = start(false);
-  await secrets.set('prod', null);
+  expect(await secrets.get('prod')).toBeNull();
   await secrets.set('test', 'swordfish');
   expect([await secrets.get('test'), secrets.kind]).toEqual(['swordfish', 'memory']);
   const later = start(true).secrets;
@@ -45,4 +47,16 @@ test('calls that overlap ask the key store once, and one that fails counts as no
   await Promise.all([secrets.set('prod', 'hunter2'), secrets.set('test', 'swordfish')]);
   expect([await secrets.get('prod'), secrets.kind]).toEqual(['hunter2', 'memory']);
   expect(ask).toHaveBeenCalledOnce();
+});
+
+test('while the key store is locked, an edit keeps a connection’s secrets, and Forget deletes them', async () => {
+  const open = (hasKeyStore) => ConnectionRegistry.open(join(folder, 'connections.json'), start(hasKeyStore).secrets);
+  const settings = aConnection({ login: 'token' });
+  await (await open(true)).save(settings, { token: 'hunter2' });
+
+  await (await open(false)).save({ ...settings, isReadOnly: false }, {}, settings.name);
+  expect(await (await open(true)).loadSecrets(settings.name)).toEqual({ token: 'hunter2' });
+
+  await (await open(false)).remove(settings.name);
+  expect(await (await open(true)).loadSecrets(settings.name)).toEqual({});
 });

@@ -5,7 +5,7 @@ import type { SecretStore } from './secret-store.ts';
 /**
  * A store that chooses between the encrypted file and memory as late as possible. Calls `hasKeyStore` only when a
  * secret must be stored or read, because macOS may then ask for the user's Keychain password. Without a key store,
- * secrets stay in memory and the stored ones are left alone.
+ * secrets stay in memory.
  */
 export function onDemandSecrets(stored: EncryptedSecrets, hasKeyStore: () => Promise<boolean>): SecretStore {
   const memory = memorySecrets();
@@ -40,8 +40,11 @@ export function onDemandSecrets(stored: EncryptedSecrets, hasKeyStore: () => Pro
       return store.get(name);
     },
     async set(name, secret) {
-      const store = secret === null ? await findStore(name) : await chooseStore();
-      return store.set(name, secret);
+      if (secret !== null) return (await chooseStore()).set(name, secret);
+
+      // Deleting needs no key, so it also works while the key store is locked.
+      const forgotten = await memory.set(name, null);
+      return (await stored.has(name)) ? stored.set(name, null) : forgotten;
     },
   };
 }

@@ -1,9 +1,9 @@
 /** Tests against a real sshd on loopback (Debian: openssh-server). Skipped if there is none. */
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, get, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { present } from '../../../member/base/errors/assert.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
 import { accessTo } from '../access.ts';
@@ -45,6 +45,22 @@ describe.skipIf(!hasSshd)('a tunnel through a real sshd', () => {
     const again = await SshTunnel.open(settings, null, file('known'));
     expect(again.ok).toBe(true);
     if (again.ok) again.value.close();
+  });
+
+  it('leaves the port, the user and the key of an alias to the SSH configuration', async () => {
+    const { port, user, keyFile } = settings;
+    const alias = [`HostName 127.0.0.1`, `Port ${port}`, `User ${user}`, `IdentityFile ${keyFile}`];
+    writeFileSync(file('aliases'), ['Host bastion', ...alias, 'StrictHostKeyChecking accept-new'].join('\n'));
+    // ssh finds its configuration through the user database, so only an option can replace it.
+    mkdirSync(file('bin'));
+    writeFileSync(file('bin/ssh'), `#!/bin/sh\nexec /usr/bin/ssh -F ${file('aliases')} "$@"\n`, { mode: 0o755 });
+    vi.stubEnv('PATH', `${file('bin')}:${process.env['PATH']}`);
+    onTestFinished(() => void vi.unstubAllEnvs());
+
+    const typed = { host: 'bastion', port: null, user: null, keyFile: null, hostKey: null };
+    const opened = await SshTunnel.open(typed, null, file('known-alias'));
+    expect(opened).toMatchObject({ ok: true });
+    opened.value.close();
   });
 
   it('reaches members by their own addresses, and unlocks a key with its passphrase', async () => {

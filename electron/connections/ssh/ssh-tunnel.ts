@@ -124,6 +124,7 @@ export class SshTunnel {
   }
 }
 
+/** What the user has not typed is left to their SSH configuration, but for what the tunnel itself needs. */
 function sshArguments({ port, keyFile }: TunnelSettings, folder: string): readonly string[] {
   const options = {
     ControlMaster: 'yes',
@@ -134,14 +135,14 @@ function sshArguments({ port, keyFile }: TunnelSettings, folder: string): readon
     ServerAliveInterval: '5',
     ServerAliveCountMax: '3',
     NumberOfPasswordPrompts: '1',
-    StrictHostKeyChecking: 'ask',
     PermitLocalCommand: 'yes',
     LocalCommand: `echo ${readyWord}`,
   };
 
   const keyArguments = keyFile === null ? [] : ['-i', keyFile, '-o', 'IdentitiesOnly=yes'];
   const optionArguments = Object.entries(options).flatMap(([name, value]) => ['-o', `${name}=${value}`]);
-  return ['-N', '-T', '-p', String(port), ...keyArguments, ...optionArguments];
+  const portArguments = port === null ? [] : ['-p', String(port)];
+  return ['-N', '-T', ...portArguments, ...keyArguments, ...optionArguments];
 }
 
 const controlPath = (folder: string): string => join(folder, 'control');

@@ -8,7 +8,6 @@ import { StateStore } from '../../watch/state-store.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
 import { aConnection } from '../../contract/testing/states.ts';
 import { connectionHost } from '../../host/gateways/connection-gateway.ts';
-import { realNetwork } from '../probe/probe-network.ts';
 import { RemoteCluster } from '../remote-cluster.ts';
 import { someMember, type SomeMember } from '../testing/some-member.ts';
 import { hasPasswordSshd, hasSshd, someSshd } from '../testing/some-sshd.ts';
@@ -80,7 +79,6 @@ async function connectThrough(tunnel: TunnelSettings, tunnelPassword: string | n
     settings,
     secrets: { tunnelPassword },
     store,
-    network: realNetwork,
     onNoticed: () => undefined,
   });
   onTestFinished(() => cluster.close());

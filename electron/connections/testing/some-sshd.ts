@@ -79,7 +79,7 @@ export async function someSshd(login: 'key' | 'password' = 'key'): Promise<SomeS
   };
 }
 
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   // The cast is safe, because the server is listening on TCP.
@@ -89,7 +89,7 @@ async function freePort(): Promise<number> {
 }
 
 /** Resolves once the port accepts connections. Retries after each refused attempt. */
-function reachable(port: number): Promise<void> {
+export function reachable(port: number): Promise<void> {
   return new Promise((resolve) => {
     const attempt = (): void => {
       const socket = connect(port, '127.0.0.1');

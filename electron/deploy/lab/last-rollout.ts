@@ -2,16 +2,14 @@
  * Keeps a cluster's last rollout on disk, so that it can be undone later. The file has no secrets. Undoing merges the
  * old versions into what each member has now, so members keep their secrets and any later change is noticed.
  */
-import { mkdir } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { formatVersions } from '../../../member/base/files/format-version.ts';
 import { optionPart, splitOptionPath } from '../../contract/option-path.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { definitionName, isSameName } from '../../contract/connections.ts';
-import { savedJson } from '../../system/saved-file.ts';
-import { writeWhole } from '../../system/write-whole.ts';
+import { savedJson, writeSaved } from '../../system/saved-file.ts';
 import { withChecks, type Change, type Step } from '../change.ts';
 import {
   redactDefinition,
@@ -96,8 +94,7 @@ function withoutFilledSecrets({ had, wanted }: Step): Pick<Step, 'had' | 'wanted
 }
 
 export async function saveLastRollout(file: string, last: LastRollout): Promise<void> {
-  await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-  await writeWhole(file, `${JSON.stringify({ version: formatVersions.lastRollout, ...last })}\n`);
+  await writeSaved(file, `${JSON.stringify({ version: formatVersions.lastRollout, ...last })}\n`);
 }
 
 /** Reads the file. Null if nothing has been rolled out yet. */

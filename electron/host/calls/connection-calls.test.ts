@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -7,6 +7,8 @@ import { fakeKapacitor } from '../../deploy/testing/fake-kapacitor.ts';
 import { ConnectionRegistry } from '../../connections/connection-registry.ts';
 import { memorySecrets } from '../../connections/secrets/memory-secrets.ts';
 import { connectionCalls } from './connection-calls.ts';
+import { lastRolloutFile } from '../../deploy/lab/last-rollout.ts';
+import { writeSaved } from '../../system/saved-file.ts';
 import { serveContract } from '../transport/serve-contract.ts';
 
 const saved = aConnection({ login: 'token' });
@@ -18,6 +20,7 @@ async function hostWithConnection(isRollingOut = false) {
   await book.save(saved, { token: 'hunter22' });
   const calls = connectionCalls({
     book,
+    home: folder,
     isLab: () => false,
     isRollingOut: () => isRollingOut,
     onChanged: () => undefined,
@@ -25,6 +28,7 @@ async function hostWithConnection(isRollingOut = false) {
   });
   return {
     book,
+    folder,
     host: serveContract(calls, {}, { checksOutputs: true, onTrouble: (text) => expect.unreachable(text) }),
   };
 }
@@ -56,4 +60,27 @@ it('refuses to change or remove a connection during a rollout', async () => {
   expect(await host.answer('connections.save', edit)).toMatchObject(refused);
   expect(await host.answer('connections.remove', { name: saved.name })).toMatchObject(refused);
   expect(book.all).toEqual([saved]);
+});
+
+it('moves the last rollout with a new name, and deletes it with the connection, but keeps the log of changes', async () => {
+  const { host, folder } = await hostWithConnection();
+  await writeSaved(lastRolloutFile(folder, saved.name), '{}');
+  await writeSaved(join(folder, 'changes.jsonl'), '');
+
+  await host.answer('connections.save', { settings: { ...saved, name: 'new' }, secrets: {}, before: saved.name });
+  expect(await readdir(join(folder, '.rollouts'))).toEqual(['new.json']);
+
+  await host.answer('connections.remove', { name: 'new' });
+  expect(await readdir(join(folder, '.rollouts'))).toEqual([]);
+  expect(await readdir(folder)).toContain('changes.jsonl');
+});
+
+it('reads a list of addresses as the commands do', async () => {
+  const { host } = await hostWithConnection();
+  const { value } = await host.answer('connections.readAddresses', { text: ' https://me:a,b@one, two  [::1]:9093' });
+  expect(value.map(({ url, password }) => [url, password])).toEqual([
+    ['https://one', 'a,b'],
+    ['http://two:9092', null],
+    ['http://[::1]:9093', null],
+  ]);
 });

@@ -1,10 +1,9 @@
 import type { Result } from '../../../member/base/errors/result.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../../contract/connections.ts';
 import type { RequestOutput } from '../../contract/requests.ts';
-import { readAddress } from '../../connections/address.ts';
+import { readAddress, splitAddresses } from '../../connections/address.ts';
 import { accountName } from '../../connections/change-log.ts';
 import { readConnections, type ConnectionRegistry } from '../../connections/connection-registry.ts';
-import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
 import { RemoteCluster } from '../../connections/remote-cluster.ts';
 import type { LongWork } from '../../deploy/server/reached-member.ts';
 import { StateStore } from '../../watch/state-store.ts';
@@ -18,6 +17,7 @@ import {
 } from '../../connections/read-connection.ts';
 import type { CallGroup } from './call-group.ts';
 import { connectionHost } from '../gateways/connection-gateway.ts';
+import { moveConnectionFiles } from '../connection-files.ts';
 import { HostFailure } from '../host-failure.ts';
 import { RunningWork } from '../running-work.ts';
 import { sharingSetting } from '../../contract/script-sharing.ts';
@@ -27,12 +27,13 @@ const probeLimitMs = 10_000;
 
 interface ConnectionCallOptions {
   readonly book: ConnectionRegistry;
+  /** The folder with the app's own files. */
+  readonly home: string;
   /** Whether a lab already has this name. */
   readonly isLab: (name: string) => boolean;
   readonly isRollingOut: (name: string) => boolean;
   /** Called with the names of connections that were changed or removed. */
   readonly onChanged: (names: readonly string[]) => void;
-  readonly network?: ProbeNetwork;
   /** Starts the named lab unless it is already running. If `name` is null, starts a new lab. `settings` are added before a start. */
   readonly startLab: (name: string | null, settings: readonly MemberSetting[]) => Promise<StartedLab>;
 }
@@ -45,7 +46,7 @@ export interface StartedLab extends LabFolder {
 }
 
 export function connectionCalls(options: ConnectionCallOptions): CallGroup<'connections' | 'work'> {
-  const { book, isLab, isRollingOut, onChanged, startLab, network = realNetwork } = options;
+  const { book, isLab, isRollingOut, onChanged, startLab, home } = options;
   const refuseDuringRollout = (name: string): void => {
     if (isRollingOut(name))
       throw new HostFailure('wrong-state', `a rollout to ${name} is running; let it finish or roll it back first`);
@@ -53,15 +54,17 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
   const running = new RunningWork();
   return {
     'connections.probe': async ({ settings, secrets, before }) =>
-      tried(
-        book.withFound(settings, before),
-        { ...(before === null ? {} : await book.loadSecrets(before)), ...secrets },
-        network,
-      ),
-    'connections.readAddress': async ({ text }) => {
-      const address = readAddress(text);
-      if (!address.ok) throw new HostFailure('invalid-input', address.error);
-      return address.value;
+      tried(book.withFound(settings, before), {
+        ...(before === null ? {} : await book.loadSecrets(before)),
+        ...secrets,
+      }),
+    'connections.readAddresses': async ({ text }) => {
+      const words = (text.match(/\S+/g) ?? []).flatMap((part) => splitAddresses(part.replace(/,$/, '')));
+      return words.filter(Boolean).map((word) => {
+        const address = readAddress(word);
+        if (!address.ok) throw new HostFailure('invalid-input', address.error);
+        return address.value;
+      });
     },
     'connections.save': async ({ settings, secrets, before }) => {
       if (isLab(settings.name)) throw new HostFailure('refused', `there is already a lab named ${settings.name}`);
@@ -69,12 +72,14 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
       const saved = await book.save(settings, secrets, before);
       if (!saved.ok) throw new HostFailure('refused', saved.error);
       onChanged([settings.name, ...(before === null ? [] : [before])]);
+      if (before !== null && before !== settings.name) await moveConnectionFiles(home, before, settings.name);
       return { secretsIn: book.secretsKind };
     },
     'connections.remove': async ({ name }) => {
       refuseDuringRollout(name);
       const removed = await book.remove(name);
       onChanged([name]);
+      if (book.trouble === null) await moveConnectionFiles(home, name, null);
       if (!removed.ok) throw new HostFailure('unknown', removed.error);
       return null;
     },
@@ -129,10 +134,9 @@ function influxLoginCalls(
 async function tried(
   settings: ConnectionSettings,
   secrets: ConnectionSecrets,
-  network: ProbeNetwork,
 ): Promise<RequestOutput<'connections.probe'>> {
   const store = new StateStore(connectionHost(settings));
-  const cluster = new RemoteCluster({ settings, secrets, store, network, onNoticed: () => undefined });
+  const cluster = new RemoteCluster({ settings, secrets, store, onNoticed: () => undefined });
   await store.until(() => cluster.isKnown, probeLimitMs);
   cluster.close();
   const { connection, members } = store.state;

@@ -1,11 +1,8 @@
 /** Keeps the window's unsaved scripts in one file, so that they survive a reload and a restart. */
-import { mkdir } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { formatVersions } from '../../../member/base/files/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { isObject } from '../../../member/base/values/shape.ts';
-import { savedJson } from '../../system/saved-file.ts';
-import { writeWhole } from '../../system/write-whole.ts';
+import { savedJson, writeSaved } from '../../system/saved-file.ts';
 import { HostFailure } from '../host-failure.ts';
 import type { CallGroup } from './call-group.ts';
 
@@ -18,8 +15,7 @@ export function draftCalls(file: string): CallGroup<'drafts'> {
       const written = writing.then(async () => {
         const { [key]: _old, ...others } = savedDrafts(file);
         const drafts = draft === null ? others : { ...others, [key]: draft };
-        await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-        await writeWhole(file, JSON.stringify({ version: formatVersions.drafts, drafts }));
+        await writeSaved(file, JSON.stringify({ version: formatVersions.drafts, drafts }));
         return null;
       });
       // The caller gets the error. Later writes must run all the same.

@@ -1,9 +1,6 @@
-import { mkdir } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { formatVersions } from '../../../member/base/files/format-version.ts';
 import { isObject } from '../../../member/base/values/shape.ts';
-import { savedJson } from '../../system/saved-file.ts';
-import { writeWhole } from '../../system/write-whole.ts';
+import { savedJson, writeSaved } from '../../system/saved-file.ts';
 import type { CallGroup } from './call-group.ts';
 import { HostFailure } from '../host-failure.ts';
 
@@ -25,8 +22,7 @@ export function settingsCalls(file: string): CallGroup<'settings'> {
         throw new HostFailure('invalid-input', `settings can have at most ${limitBytes} bytes`);
       // Writes run one after another, so the last one requested wins.
       writing = writing.then(async () => {
-        await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-        await writeWhole(file, text);
+        await writeSaved(file, text);
       });
       await writing;
       return null;

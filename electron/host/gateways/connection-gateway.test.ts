@@ -15,9 +15,9 @@ import { createHealthProbe } from '../../deploy/write/health.ts';
 import { mergeLabChanges } from '../../deploy/lab/merge.ts';
 import { prepareRollout } from '../../lab/prepare-rollout.ts';
 import { shownChange } from '../../deploy/review.ts';
-import { realNetwork } from '../../connections/probe/probe-network.ts';
 import { compareRemote } from '../../connections/remote-comparison.ts';
 import { compareContents } from '../../deploy/align.ts';
+import { holdLookups } from '../../connections/testing/held-lookup.ts';
 import { someMember, type SomeMember } from '../../connections/testing/some-member.ts';
 import { ConnectionGateway } from './connection-gateway.ts';
 
@@ -42,7 +42,6 @@ afterEach(async () => {
 /** Connects a page through a ConnectionGateway. Resolves as soon as the member responds, or is in the given state. */
 async function page(
   part: Partial<ConnectionSettings>,
-  network = realNetwork,
   process = 'running',
   onTrouble = (message: string): void => expect.unreachable(message),
 ) {
@@ -55,7 +54,6 @@ async function page(
     labOf: (name) => ({ name, dir: folder }),
     programs: { resources: '', jobs: '' },
     checksOutputs: true,
-    network,
     onTrouble,
   });
   gateways.push(gateway);
@@ -87,10 +85,10 @@ const change = {
 
 describe('a connection', () => {
   it("fails a page's read at once while it is lost, so that the page shows its last readings", async () => {
-    const hanging = { ...realNetwork, connect: () => Promise.reject(new Error('timed out')) };
-    const { ask } = await page({}, hanging, 'unreachable');
+    holdLookups();
+    const { ask } = await page({ urls: ['http://kapacitor-1.invalid:9092'] }, 'unreachable');
 
-    const answer = await ask('api.read', { member: '127.0.0.1', path: '/tasks' });
+    const answer = await ask('api.read', { member: 'kapacitor-1', path: '/tasks' });
     expect(answer).toMatchObject({ ok: false, error: { code: 'unreachable' } });
   });
 
@@ -129,7 +127,7 @@ describe('a connection', () => {
     await mkdir(join(folder, 'changes.jsonl'));
 
     const onTrouble = vi.fn();
-    const { ask } = await page({ isReadOnly: false }, realNetwork, 'running', onTrouble);
+    const { ask } = await page({ isReadOnly: false }, 'running', onTrouble);
     const answer = await ask('api.change', { ...change, confirmed: 'prod-eu' });
     expect(answer).toMatchObject({ ok: true, value: { unrecorded: expect.any(String) } });
     expect(onTrouble).toHaveBeenCalledOnce();
@@ -213,14 +211,13 @@ describe('a running rollout', () => {
 });
 
 it("sends the login with a read that comes before the member's first probe has ended", async () => {
-  let letThrough;
-  const held = new Promise((resolve) => (letThrough = resolve));
+  const letThrough = holdLookups();
   const settings = { urls: [member.url.replace('127.0.0.1', 'localhost')], login: 'password', user: 'ops' } as const;
-  const { ask } = await page(settings, { ...realNetwork, resolve: () => held }, 'starting');
+  const { ask } = await page(settings, 'starting');
 
   const answer = ask('api.read', { member: 'localhost #1', path: '/tasks/cpu' });
   await new Promise(setImmediate);
-  letThrough('127.0.0.1');
+  letThrough();
   await answer;
 
   expect(member.asked).toContain('GET /kapacitor/v1/tasks/cpu');
@@ -229,7 +226,7 @@ it("sends the login with a read that comes before the member's first probe has e
 
 it('sends no read past a tunnel that is closed, although the address answers on this computer', async () => {
   const tunnel = { host: '127.0.0.1', port: 1, user: null, keyFile: null, hostKey: null };
-  const { ask } = await page({ tunnel }, realNetwork, 'unreachable');
+  const { ask } = await page({ tunnel }, 'unreachable');
 
   expect(await ask('api.read', { member: '127.0.0.1', path: '/tasks' })).toMatchObject({
     error: { code: 'unreachable', message: '127.0.0.1 is not responding' },
@@ -243,14 +240,13 @@ it('compares only once the first member has listed the others', async () => {
   for (const { stop } of all) onTestFinished(stop);
   vi.mocked(compareRemote).mockResolvedValueOnce(compareContents([], true));
 
-  let letThrough;
-  const held = new Promise((resolve) => (letThrough = resolve));
+  const letThrough = holdLookups();
   const urls = [all[0].url.replace('127.0.0.1', 'localhost')];
-  const { ask } = await page({ urls }, { ...realNetwork, resolve: () => held }, 'starting');
+  const { ask } = await page({ urls }, 'starting');
 
   const answer = ask('align.compare', null);
   await new Promise(setImmediate);
-  letThrough('127.0.0.1');
+  letThrough();
   await answer;
 
   const [{ reached, away }] = vi.mocked(compareRemote).mock.lastCall;

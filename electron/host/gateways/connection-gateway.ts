@@ -12,7 +12,6 @@ import { maskedText } from '../../../member/base/secrets/find-secrets.ts';
 import type { Result } from '../../../member/base/errors/result.ts';
 import { parseJson } from '../../../member/base/files/text-checks.ts';
 import { changeLog } from '../../connections/change-log.ts';
-import { realNetwork, type ProbeNetwork } from '../../connections/probe/probe-network.ts';
 import { readRaised } from '../../connections/raised-alerts.ts';
 import { ReadBudget } from '../../connections/read-budget.ts';
 import { readFromInflux } from '../../connections/recent-data.ts';
@@ -66,7 +65,6 @@ export interface ConnectionGatewayOptions {
   readonly changesFile: string;
   readonly checksOutputs: boolean;
   readonly onTrouble: (message: string) => void;
-  readonly network?: ProbeNetwork;
   /** Returns the folder of the lab with this name, or null if the name is invalid. */
   readonly labOf: (name: string) => LabFolder | null;
   readonly programs: Programs;
@@ -192,7 +190,7 @@ export class ConnectionGateway implements WireServer {
   private async open(): Promise<void> {
     const secrets = await this.options.secrets();
     if (this.pages.size === 0 || this.cluster !== null) return;
-    const { settings, network = realNetwork } = this.options;
+    const { settings } = this.options;
     const onNoticed = (noticed: readonly Noticed[]): void => this.listeners.forEach((listener) => listener(noticed));
     this.cluster = new RemoteCluster({
       settings: { ...settings, found: this.found },
@@ -202,7 +200,6 @@ export class ConnectionGateway implements WireServer {
       },
       secrets,
       store: this.store,
-      network,
       logs: this.logs,
       onNoticed,
     });

@@ -18,7 +18,8 @@ export const formatVersions = {
   lastRollout: 1,
   settings: 1,
   desktopSettings: 1,
-  connections: 3,
+  /** Version 4 lets a tunnel have no port. A file is written in the lowest version that can hold it. */
+  connections: 4,
   foundMembers: 1,
   secrets: 1,
   users: 1,

@@ -122,8 +122,9 @@ export class Connection {
   }
 
   /** Sends a request and resolves once the response headers have arrived. The caller reads the body. */
-  open(call: Call, signal?: AbortSignal): Promise<IncomingMessage> {
+  async open(call: Call, signal?: AbortSignal): Promise<IncomingMessage> {
     const url = this.#target(call);
+    const proxy = hasProxy() ? (await import('./proxy-route.ts')).proxyRoute(url) : null;
     const body = call.json === undefined ? null : Buffer.from(JSON.stringify(call.json));
     const headers: Record<string, string> = { 'user-agent': this.#options.userAgent };
     const { command } = this.#options;
@@ -134,13 +135,28 @@ export class Connection {
     const auth = username === '' ? undefined : `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
     const isSecure = url.protocol === 'https:';
     const tls = isSecure ? systemAuthorities.addedTo({ rejectUnauthorized: !this.#options.skipVerify }) : {};
-    const options = { method: call.method, headers, auth, signal, timeout: call.timeoutMs, ...tls };
+    const options = {
+      method: call.method,
+      headers,
+      auth,
+      signal,
+      timeout: call.timeoutMs,
+      agent: proxy?.agent,
+      ...tls,
+    };
     const send = isSecure ? httpsRequest : httpRequest;
     return new Promise((resolve, reject) => {
-      const request = send(url, options, resolve);
+      const fail = (cause: string): void =>
+        reject(new Unreachable(this.#url.origin, proxy === null ? cause : throughProxy(proxy.name, cause)));
+      const request = send(url, options, (response) => {
+        const refusal = refusalOnTheWay(response, proxy !== null);
+        if (refusal === undefined) return resolve(response);
+        fail(refusal);
+        request.destroy();
+      });
       if (call.timeoutMs) request.on('timeout', () => request.destroy(new Error('it has not answered in time')));
       request.on('error', (error) => {
-        if (signal?.aborted !== true) reject(new Unreachable(this.#url.origin, reason(error, isSecure)));
+        if (signal?.aborted !== true) fail(reason(error, isSecure));
       });
       request.end(body ?? undefined);
     });
@@ -156,6 +172,24 @@ export class Connection {
     }
     return url;
   }
+}
+
+const hasProxy = (): boolean =>
+  ['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'].some((name) => Boolean(process.env[name]));
+
+/** Node quotes the proxy's URL, which may have a login. */
+function throughProxy(proxy: string, cause: string): string {
+  const masked = cause.replace(/ via \S+/, '');
+  return `through the proxy ${proxy}: ${masked}. To connect directly, add the member to NO_PROXY`;
+}
+
+/** Describes a redirect, or a proxy's own error. Their pages would not say what has happened. */
+function refusalOnTheWay({ statusCode = 0, headers }: IncomingMessage, isProxied: boolean): string | undefined {
+  if (statusCode < 300 || 'x-kapacitor-version' in headers) return undefined;
+  if (headers.location !== undefined && statusCode < 400) return `it redirects to ${headers.location.split('?')[0]}`;
+
+  const isMembers = statusCode === 401 || headers['content-type']?.startsWith('application/json') === true;
+  return isProxied && !isMembers ? `the answer has status ${statusCode}` : undefined;
 }
 
 /** @throws Failure if the server refused the request. */

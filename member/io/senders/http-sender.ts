@@ -11,7 +11,8 @@ import { errorText } from '../../base/errors/error-text.ts';
 import { authoritiesOf, systemAuthorities } from './authorities.ts';
 import { BlacklistError, type Blacklist } from './blacklist.ts';
 import { followingRedirects } from './redirects.ts';
-import { proxyFor, proxyHeaders, serverNameOf, TunnelAgent, type Environment, type Proxy } from './proxy.ts';
+import { proxyFor, proxyHeaders, serverNameOf, TunnelAgent, type Proxy } from './proxy.ts';
+import { proxyProblem, type Environment } from '../../base/network/proxy-rule.ts';
 import { maskedLogins } from '../../base/secrets/find-secrets.ts';
 import { hideSent } from '../../base/secrets/hide-sent.ts';
 
@@ -99,8 +100,8 @@ function createTargets(environment: Environment, blacklist: Blacklist | null): (
     const { protocol, hostname, port, path, auth } = urlToHttpOptions(parsed);
     if (blacklist?.blocks(hostname ?? '') === true) return new BlacklistError(hostname ?? '').message;
     const proxy = proxyFor(parsed, environment);
-    if (proxy !== null && proxy.protocol !== 'http:' && proxy.protocol !== 'https:')
-      return `the proxy's URL must begin with http:// or https://, not ${proxy.protocol}//`;
+    const problem = proxy === null ? undefined : proxyProblem(proxy.protocol);
+    if (problem !== undefined) return problem;
     const target: Target =
       proxy !== null && protocol === 'http:'
         ? {

@@ -1,10 +1,11 @@
-/** Reads proxy settings as 1.5.4 does: from HTTP_PROXY, HTTPS_PROXY and NO_PROXY, following Go's rules. */
+/** Reaches a server through the proxy that the environment names for it. */
 import { request as httpRequest } from 'node:http';
 import { Agent as HttpsAgent, request as httpsRequest, type AgentOptions } from 'node:https';
 import { BlockList, isIP } from 'node:net';
 import { unescape } from 'node:querystring';
 import type { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
+import { portOf, proxySetting, withoutBrackets, type Environment } from '../../base/network/proxy-rule.ts';
 
 export interface Proxy {
   /** `https:` if the connection to the proxy itself is encrypted. */
@@ -15,20 +16,10 @@ export interface Proxy {
   readonly authorization: string | null;
 }
 
-export type Environment = Readonly<Record<string, string | undefined>>;
-
-/** Requests to this machine are never proxied. */
-const loopback = ['127.0.0.0/8', '::1'];
-
 /** Returns the proxy for a URL, or null for a direct connection. */
 export function proxyFor(target: URL, environment: Environment): Proxy | null {
-  const read = (name: string): string => environment[name] || environment[name.toLowerCase()] || '';
-  const setting = read(target.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY');
-  if (setting === '' || target.hostname === 'localhost') return null;
-  const exceptions = [...loopback, ...read('NO_PROXY').toLowerCase().split(',')];
-  if (exceptions.some((entry) => covers(entry.trim(), target))) return null;
-  const text = setting.includes('://') ? setting : `http://${setting}`;
-  if (!URL.canParse(text)) return null;
+  const text = proxySetting(target, environment, { BlockList, isIP });
+  if (text === null || !URL.canParse(text)) return null;
   const url = new URL(text);
   const login = `${unescape(url.username)}:${unescape(url.password)}`;
   return {
@@ -37,41 +28,6 @@ export function proxyFor(target: URL, environment: Environment): Proxy | null {
     port: portOf(url),
     authorization: url.username === '' ? null : `Basic ${Buffer.from(login).toString('base64')}`,
   };
-}
-
-/**
- * Whether an entry of NO_PROXY covers the URL. `example.org` matches the domain and its subdomains, `.example.org` and
- * `*.example.org` only the subdomains, `10.0.0.0/8` a range of addresses, and `*` everything. A name or an address may
- * have a port.
- */
-function covers(entry: string, target: URL): boolean {
-  if (entry === '*') return true;
-  const host = withoutBrackets(target.hostname);
-  const [, network, bits] = /^(.+)\/(\d+)$/.exec(entry) ?? [];
-  if (network !== undefined) return isInRange(host, network, Number(bits));
-  const [, named = entry, port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(entry) ?? [];
-  if (named === '' || (port !== undefined && Number(port) !== portOf(target))) return false;
-  const name = withoutBrackets(named).replace(/^\*\./, '.');
-  if (isIP(name) !== 0 || isIP(host) !== 0) return isInRange(host, name);
-  return name === host || host.endsWith(name.startsWith('.') ? name : `.${name}`);
-}
-
-/** Without `bits`, the range is that one address. */
-function isInRange(host: string, network: string, bits?: number): boolean {
-  const allBits = isIP(network) === 4 ? 32 : 128;
-  if (isIP(host) === 0 || isIP(network) === 0 || (bits ?? 0) > allBits) return false;
-  const familyOf = (address: string) => (isIP(address) === 4 ? 'ipv4' : 'ipv6');
-  const range = new BlockList();
-  range.addSubnet(network, bits ?? allBits, familyOf(network));
-  return range.check(host, familyOf(host));
-}
-
-function portOf({ port, protocol }: URL): number {
-  return port !== '' ? Number(port) : protocol === 'https:' ? 443 : 80;
-}
-
-function withoutBrackets(host: string): string {
-  return host.replace(/^\[|\]$/g, '');
 }
 
 /** The name in a proxy's certificate. Node would take it from the `Host` header, which names the target. */

@@ -143,12 +143,17 @@ function TunnelFields({ tunnel, password, onTunnel, onPassword, hostKey }: Tunne
   return (
     <div className="grid gap-3 border-l border-line-2 pl-4">
       <div className="grid grid-cols-[1fr_90px_1fr] gap-3">
-        <TextField label="SSH host" value={tunnel.host} onChange={(host) => onTunnel({ ...tunnel, host })} />
+        <TextField
+          label="SSH host"
+          hint="Empty fields follow your SSH configuration."
+          value={tunnel.host}
+          onChange={(host) => onTunnel({ ...tunnel, host })}
+        />
         <TextField
           label="SSH port"
           inputMode="numeric"
-          value={String(tunnel.port)}
-          onChange={(port) => onTunnel({ ...tunnel, port: Number(port.replace(/\D/g, '')) || 0 })}
+          value={String(tunnel.port ?? '')}
+          onChange={(port) => onTunnel({ ...tunnel, port: Number(port.replace(/\D/g, '')) || null })}
         />
         <TextField
           label="SSH user"

@@ -15,7 +15,7 @@ import { TextField } from '../../ui/fields.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { AccessStep, TunnelChoice } from './access-step.tsx';
-import { freshDraft, furthestReport, isReached, withAddresses, type Draft } from './draft.ts';
+import { freshDraft, furthestReport, isReached, loginQuestion, withAddresses, type Draft } from './draft.ts';
 import { SafetyStep } from './safety-step.tsx';
 
 const steps = ['Address', 'Access', 'Members and safeguards'] as const;
@@ -154,12 +154,9 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
   };
 
   const readAddresses = async (): Promise<void> => {
-    const read = [];
-    for (const word of text.split(/[\s,]+/).filter((part) => part !== '')) {
-      const answer = await tabs.window.request('connections.readAddress', { text: word });
-      if (!answer.ok) return fail(answer.error);
-      read.push(answer.value);
-    }
+    const answer = await tabs.window.request('connections.readAddresses', { text });
+    if (!answer.ok) return fail(answer.error);
+    const read = answer.value;
     if (read.length === 0) return setProblem({ title: 'Enter the address of a member.', original: null });
     const changed = withAddresses(draft, read);
     if (!changed.ok) return setProblem({ title: changed.error, original: null });
@@ -167,7 +164,11 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
     // Remove any credentials from the addresses shown in the input field.
     setText(next.settings.urls.join(' '));
     setDraft(next);
-    await tryIt(next);
+
+    const question = loginQuestion(draft, next);
+    if (question === null) return tryIt(next);
+    setProblem({ title: question, original: null });
+    setStep('Access');
   };
 
   const save = async (): Promise<void> => {
@@ -176,6 +177,7 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
     if (edited !== null) moveClusterDrafts(edited.name, draft.settings.name);
     onClose();
     if (edited === null) tabs.open(draft.settings.name);
+    else if (edited.name !== draft.settings.name) await tabs.follow(edited.name, draft.settings.name);
   };
 
   return {

@@ -33,7 +33,7 @@ function ForgetDialog({ name, onClose }: { readonly name: string; readonly onClo
 
   const forget = async (): Promise<void> => {
     onClose();
-    tabs.close(name);
+    await tabs.follow(name, null);
     goHome();
 
     const removed = await tabs.window.request('connections.remove', { name });
@@ -51,7 +51,8 @@ function ForgetDialog({ name, onClose }: { readonly name: string; readonly onClo
       confirm={{ children: `Forget ${name}`, look: 'danger', onClick: forget }}
     >
       <p className="px-[22px] pb-[18px] text-ink-2">
-        Its saved secrets and your drafts for it are deleted too. The cluster itself doesn’t change.
+        Its saved secrets, your drafts for it and the record of its last rollout are deleted too. The cluster itself
+        doesn’t change.
       </p>
     </Dialog>
   );

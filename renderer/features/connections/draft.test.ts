@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { freshDraft, withAddresses } from './draft.ts';
+import { freshDraft, loginQuestion, withAddresses } from './draft.ts';
 
 const at = (url: string, user: string | null = null, password: string | null = null) => ({ url, user, password });
 
@@ -10,6 +10,7 @@ test('an address suggests a name, and production if it says so', () => {
   };
   expect(name('https://kapacitor-1.prod-eu.example.com:9092')).toEqual(['prod-eu', true, true]);
   expect(name('http://kapacitor-1:9092')).toEqual(['kapacitor-1', false, true]);
+  expect(name('http://[2001:db8::7]:9092')).toEqual(['ipv6 2001-db8-7', false, true]);
   expect(name('http://10.0.0.7:9092')).toEqual(['10.0.0.7', false, true]);
 });
 
@@ -33,4 +34,18 @@ test('a stored login does not go to an address that is added later', () => {
   expect(stored.settings).not.toHaveProperty('loginUrls');
   const { value } = withAddresses({ ...stored, secrets: {} }, [at('https://b:9092'), at('http://c:9092')]);
   expect(value.settings.loginUrls).toEqual(['https://b:9092']);
+});
+
+test('a corrected address gets the login only once it has been entered again', () => {
+  const typed = withAddresses(freshDraft, [at('https://mistyped', 'ops', 'pw')]).value;
+  expect(loginQuestion(freshDraft, typed)).toBeNull();
+
+  const corrected = withAddresses(typed, [at('https://right')]).value;
+  expect(corrected.settings).not.toHaveProperty('loginUrls');
+  expect([corrected.settings.user, corrected.secrets.password]).toEqual(['ops', null]);
+  expect(loginQuestion(typed, corrected)).toContain('Enter the password again');
+
+  const added = withAddresses(typed, [at('https://mistyped'), at('https://right')]).value;
+  expect(loginQuestion(typed, added)).toContain('Tick the new ones');
+  expect(loginQuestion(typed, withAddresses(typed, [at('https://right', 'ops', 'pw')]).value)).toBeNull();
 });

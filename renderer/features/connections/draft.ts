@@ -33,7 +33,7 @@ export const freshDraft: Draft = {
   secrets: {},
 };
 
-export const freshTunnel: TunnelSettings = { host: '', port: 22, user: null, keyFile: null, hostKey: null };
+export const freshTunnel: TunnelSettings = { host: '', port: null, user: null, keyFile: null, hostKey: null };
 
 interface ReadAddress {
   readonly url: string;
@@ -59,12 +59,30 @@ export function withAddresses(draft: Draft, addresses: readonly ReadAddress[]): 
     isProduction: draft.settings.isProduction || /prod/i.test(`${name} ${urls[0] ?? ''}`),
     ...(login === undefined ? {} : { login: 'password', user: login.user }),
   };
+  // Null removes a stored secret, which was given for other addresses.
+  if (login !== undefined) {
+    const loginUrls = given.map(({ url }) => url);
+    return ok({
+      settings: withLoginUrls(settings, loginUrls),
+      secrets: { ...draft.secrets, password: login.password },
+    });
+  }
+
   const earlier = draft.settings.login === 'none' ? urls : loginUrlsOf(draft.settings);
-  return ok({
-    settings: withLoginUrls(settings, login === undefined ? earlier : given.map(({ url }) => url)),
-    // Null removes a stored password, which was given for other addresses.
-    secrets: { ...draft.secrets, ...(login === undefined ? {} : { password: login.password }) },
-  });
+  if (urls.some((url) => earlier.includes(url)))
+    return ok({ settings: withLoginUrls(settings, earlier), secrets: draft.secrets });
+  return ok({ settings: withLoginUrls(settings, urls), secrets: { ...draft.secrets, password: null, token: null } });
+}
+
+/** What the user must be asked, because the login was entered for other addresses. Null if nothing. */
+export function loginQuestion(before: Draft, { settings, secrets }: Draft): string | null {
+  const { login, urls } = settings;
+  const added = urls.filter((url) => !before.settings.urls.includes(url));
+  if (login === 'none' || before.settings.login === 'none' || added.length === 0) return null;
+
+  if (secrets[login] === null) return `The address has changed. Enter the ${login} again to send it there.`;
+  const isLeftOut = added.some((url) => !loginUrlsOf(settings).includes(url));
+  return isLeftOut ? 'The login was entered for other addresses. Tick the new ones that may get it.' : null;
 }
 
 export function withLoginUrls(
@@ -82,6 +100,9 @@ export function withLoginUrls(
 function suggestedName(url: string): string {
   if (!URL.canParse(url)) return '';
   const { hostname } = new URL(url);
+  // A name has no brackets or colons.
+  if (hostname.startsWith('[')) return `ipv6 ${hostname.match(/[\da-f]+/g)?.join('-') ?? ''}`.trim();
+
   const parts = hostname.split('.');
   if (/^[\d.]+$/.test(hostname) || parts.length < 3) return parts[0] === '' ? '' : hostname;
   return parts.length > 3 ? (parts[1] ?? hostname) : (parts[0] ?? hostname);

@@ -149,9 +149,21 @@ export class ClusterTabs {
       ? this.window.request('clusters.delete', { name })
       : this.window.request('clusters.rename', { name, to }));
     if (!done.ok) return done.error.message;
+
+    await this.follow(name, to);
+    return null;
+  }
+
+  /** Replaces the tab of a lab or a connection that has been renamed, or closes it if `to` is null. */
+  async follow(name: string, to: string | null): Promise<void> {
     const { list, tabs } = this.store.getState();
     const { cluster, isListShown } = session.getState();
-    if (tabs.every((tab) => tab.name !== name)) return null;
+    if (tabs.every((tab) => tab.name !== name)) return;
+
+    if (to !== null) {
+      this.add(to);
+      this.resting.set(to, cluster === name ? tabPart(session.getState()) : (this.resting.get(name) ?? freshTab()));
+    }
     // The last tab can't be closed, so another one takes its place first.
     const next = to ?? (tabs.length > 1 ? null : list?.clusters.find((one) => one.name !== name)?.name);
     if (next === undefined) await this.create();
@@ -160,7 +172,6 @@ export class ClusterTabs {
     if (this.store.getState().tabs.length === 1) this.reopen(name);
     else this.close(name);
     session.setState({ isListShown });
-    return null;
   }
 
   private reopen(name: string): void {

@@ -55,6 +55,7 @@ export const textDrafts: DraftStore<Draft> = {
 export function moveClusterDrafts(cluster: string, to: string | null): void {
   moveStoreDrafts(textDrafts, cluster, to);
   moveStoreDrafts(newTaskDrafts, cluster, to);
+  moveStoreDrafts({ store: useServiceDrafts }, cluster, to);
 }
 
 /** Reports how many drafts would be lost with the page, whenever a draft changes. */

@@ -15,7 +15,7 @@ export interface DraftStore<D> {
 }
 
 /** Gives the drafts of a lab or a connection to its new name, or drops them if `to` is null. A key's first line names it. */
-export function moveDrafts<D>({ store }: DraftStore<D>, lab: string, to: string | null): void {
+export function moveDrafts<D>({ store }: Pick<DraftStore<D>, 'store'>, lab: string, to: string | null): void {
   const moved = Object.entries(store.getState()).flatMap(([key, draft]) => {
     if (key.split('\n')[0] !== lab) return [[key, draft] as const];
     return to === null ? [] : [[to + key.slice(lab.length), draft] as const];

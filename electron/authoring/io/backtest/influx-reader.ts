@@ -18,7 +18,7 @@ import { seriesIn } from '../../../../member/influx/select-answer.ts';
 import { listOf, parseObject, tagsOf, textOf } from '../../../../member/influx/json-object.ts';
 import type { Dbrp } from '../../../../member/pipeline/task-types.ts';
 import type { StoredMeasurement } from '../../backtest/stream-query.ts';
-import type { Detour } from '../../../contract/connections.ts';
+import { namingProxy, type Detour } from '../../../contract/connections.ts';
 
 export interface RawAnswer {
   readonly isPacked: boolean;
@@ -64,6 +64,7 @@ export class InfluxReader {
   private readonly url: URL;
   private readonly pingUrl: URL;
   private readonly agent: Agent;
+  private readonly detour: Detour;
   /** A password without a user is an API token. */
   private readonly login: { readonly Authorization?: string };
   private readonly silenceLimitMs: number;
@@ -86,6 +87,7 @@ export class InfluxReader {
     url.pathname = `${url.pathname.replace(/\/$/, '')}/query`;
     url.searchParams.set('chunked', 'true');
     this.url = url;
+    this.detour = detour;
     this.pingUrl = new URL('ping', url);
     const isToken = url.username === '' && url.password !== '';
     this.login = isToken ? { Authorization: `Token ${decodeURIComponent(url.password)}` } : {};
@@ -269,7 +271,7 @@ export class InfluxReader {
 
   private unreachable(error: Error): Error {
     const cause = error instanceof AggregateError ? error.errors.map(errorText).join('; ') : error.message;
-    return new Unreachable(`cannot read from InfluxDB at ${this.url.host}: ${cause}`);
+    return new Unreachable(`cannot read from InfluxDB at ${this.url.host}: ${namingProxy(cause, this.detour)}`);
   }
 }
 
