@@ -422,6 +422,8 @@ export const requests = {
       member: memberName,
       like: memberName,
       only: z.array(z.string()),
+      /** The texts that the user has reviewed, by the item's name. If one has changed since, nothing is written. */
+      reviewed: z.record(z.string(), z.object({ before: z.string().nullable(), after: z.string().nullable() })).optional(),
       /** The cluster's name, typed by the user. Needed for a production cluster. */
       confirmed: z.string().optional(),
     }),

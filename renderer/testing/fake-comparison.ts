@@ -2,7 +2,7 @@
  * Members that differ in one task, one template and one option, for tests and screenshots. They can be brought into
  * sync.
  */
-import { itemName, itemsToAlign } from '../../electron/contract/alignment.ts';
+import { itemName, itemsToAlign, unreviewedItems } from '../../electron/contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison } from '../../electron/contract/configuration.ts';
 import type { RequestInput } from '../../electron/contract/requests.ts';
 
@@ -46,7 +46,10 @@ export class FakeComparison {
     return { items: [...this.items], equalOptions: 152, unread: [] };
   }
 
-  align({ member, like, only }: RequestInput<'align.run'>): AlignedItem[] {
+  align({ member, like, only, reviewed }: RequestInput<'align.run'>): AlignedItem[] {
+    const refused = unreviewedItems(this.items, member, like, reviewed);
+    if (refused.length > 0) return refused;
+
     const wanted = itemsToAlign(this.items, member, like).filter(
       (one) => only.length === 0 || only.includes(itemName(one)),
     );

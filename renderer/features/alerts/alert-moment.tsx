@@ -1,14 +1,9 @@
 /** One alert's moment: the members' record of its values, on the replayed line of its group. */
 import { ChevronDown } from 'lucide-react';
-import { useState, type ReactElement } from 'react';
+import { useEffect, useState, type ReactElement } from 'react';
 import type { HistoryEntry } from '../../../member/api/history.ts';
-import { getTask } from '../../../member/api/routes/tasks.ts';
 import { groupOf, type RuleView } from '../../../member/base/rules/rule-view.ts';
-import { ruleNameOf } from '../../../member/base/rules/rule-name.ts';
-import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
-import { useCatalog } from '../../shared/api/catalog.ts';
-import type { ListedTask } from '../../shared/api/tasks.ts';
-import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHasOriginalApi, useIsLab } from '../../shared/app/lab-context.tsx';
 import {
   lineOf,
@@ -20,25 +15,21 @@ import {
 import { TimeChart } from '../../shared/chart/time-chart.tsx';
 import { ViewHeadline, SourceLine, troubleHeadline, TroubleRemedy } from '../../shared/rule-view/view-parts.tsx';
 import { useRuleView, versionOf } from '../../shared/rule-view/use-view.ts';
-import { factsOf, hasHiddenScript } from '../../shared/tasks/task-facts.ts';
+import { Named } from '../../shared/tasks/rule-names.tsx';
+import { hasHiddenScript } from '../../shared/tasks/task-facts.ts';
+import { listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { chartStart } from './chart-start.ts';
 import { useHistory } from './history/use-history.ts';
-import { momentHeadline, testedValue } from './moment-headline.ts';
+import { lacksChange, momentHeadline, testedValue } from './moment-headline.ts';
 import { withOwnRecoveries } from './own-recoveries.ts';
+import { useRuleVersions, type RaisedAlert, type Rule } from './use-rule-versions.ts';
 
 interface AlertMomentProps {
-  readonly alert: {
-    readonly id: string;
-    readonly topic: string;
-    /** A member that lists it. */
-    readonly member?: string | undefined;
-    readonly task?: string | undefined;
-    readonly tags?: Readonly<Record<string, string>> | undefined;
-  };
+  readonly alert: RaisedAlert;
   /** The change that is shown. */
   readonly change: RecordedChange;
   /** True for an alert that is firing. The chart then ends now. */
@@ -49,32 +40,38 @@ interface AlertMomentProps {
 
 const ranges = [5, 30, 180] as const;
 const minuteMs = 60_000;
-const ruleFields = ['id', 'type', 'script', 'dbrps', 'vars', 'modified'] as const;
 
-type Rule = Pick<ListedTask, (typeof ruleFields)[number]>;
+/** If the members have different versions of the rule, it shows the first whose replay has the recorded change. */
+export function AlertMoment(props: AlertMomentProps): ReactElement | null {
+  const versions = useRuleVersions(props.alert);
+  const [misfits, setMisfits] = useState<readonly string[]>([]);
+  const version = versions.find(({ key }) => !misfits.includes(key)) ?? versions[0];
 
-/** The task that has raised an alert. An original names only the topic, or the rule. */
-export function useRuleOf({ task, topic, member }: AlertMomentProps['alert']): Rule | undefined {
-  const answering = useAnswering();
-  const areOriginals = useHasOriginalApi();
-  const asked = answering.find((name) => name === member) ?? answering[0] ?? null;
-  const id = task || taskOfTopic(topic);
-
-  // Only an original's tasks must all be read.
-  const own = useLive(areOriginals || !id ? null : asked, getTask(id ?? '', ruleFields), { everyMs: 60_000 }).value;
-  const tasks = useCatalog(areOriginals ? asked : null)?.tasks ?? [];
-  if (!areOriginals) return own ?? undefined;
-  if (id) return tasks.find((one) => one.id === id) ?? tasks.find((one) => ruleNameOf(one.id, one.script) === id);
-  if (topic === '') return undefined;
-
-  const senders = tasks.filter((one) => one.script.includes(topic) && factsOf(one).topics.includes(topic));
-  return senders.every((one) => one.id === senders[0]?.id) ? senders[0] : undefined;
+  const isOneOfSeveral = version !== undefined && versions.length > 1;
+  const mayFit = isOneOfSeveral && !misfits.includes(version.key);
+  return (
+    <Moment
+      key={version?.key}
+      {...props}
+      rule={version?.rule}
+      holders={isOneOfSeveral ? version.members : null}
+      onMisfit={mayFit ? () => setMisfits([...misfits, version.key]) : null}
+    />
+  );
 }
 
-export function AlertMoment({ alert, change, isOpen = false, entries = [] }: AlertMomentProps): ReactElement | null {
+interface MomentProps extends AlertMomentProps {
+  readonly rule: Rule | undefined;
+  /** The members that have this version. Null if there is no other. */
+  readonly holders: readonly string[] | null;
+  /** Called if this version's replay lacks the change. */
+  readonly onMisfit: (() => void) | null;
+}
+
+function Moment(props: MomentProps): ReactElement | null {
+  const { alert, change, isOpen = false, entries = [], rule, holders, onMisfit } = props;
   const [minutes, setMinutes] = useState<number>(30);
   const [openedAt] = useState(wallNow);
-  const rule = useRuleOf(alert);
   const areOriginals = useHasOriginalApi();
   const isLab = useIsLab();
   const members = useAnswering();
@@ -102,6 +99,10 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
 
   const view = seen?.sight;
   const group = view && groupOf(view, alert);
+  const isMisfit = view !== undefined && lacksChange(shown, view, group);
+  useEffect(() => {
+    if (isMisfit) onMisfit?.();
+  }, [isMisfit, onMisfit]);
   if (rule === undefined && testedValue(shown) === undefined) return null;
 
   const chartTo = isOpen ? (view?.toMs ?? toMs) : toMs;
@@ -162,6 +163,11 @@ export function AlertMoment({ alert, change, isOpen = false, entries = [] }: Ale
           <p className="text-ink-2">{Object.values(troubleHeadline(problem)).join(' ')}</p>
           <TroubleRemedy trouble={problem} allow={allow} />
         </>
+      )}
+      {holders !== null && view !== undefined && (
+        <p className="text-xs text-ink-2">
+          <Named text={`The members have different versions of this rule. This is the one on ${listed(holders)}.`} />
+        </p>
       )}
       <SourceLine read={seen?.read}>
         {group === undefined ? source : `${source} The line is replayed from ${isLab ? 'the lab’s data' : 'InfluxDB'}.`}

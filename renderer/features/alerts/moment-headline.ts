@@ -44,6 +44,12 @@ export function momentHeadline(
   return { title, text: sentences.filter(Boolean).join(' ') };
 }
 
+/** Whether the replay covers the time of a recorded change, and doesn't have it. */
+export function lacksChange(shown: RecordedChange, view: RuleView, group: ViewGroup | undefined): boolean {
+  const isCovered = view.running.hasLevels && shown.atMs >= view.fromMs && shown.atMs <= view.toMs;
+  return isCovered && (group === undefined || replayedMs(shown, group) === undefined);
+}
+
 /** When the replay has this level, at or near the recorded time. Undefined if it doesn't. */
 function replayedMs({ atMs, level }: RecordedChange, { spells }: ViewGroup): number | undefined {
   if (level === 'OK')
@@ -62,9 +68,7 @@ function replayedValue(shown: RecordedChange, group: ViewGroup): number | undefi
 }
 
 function missedWords(shown: RecordedChange, view: RuleView, group: ViewGroup): string {
-  const isTestable =
-    shown.level !== 'OK' && view.running.hasLevels && shown.atMs >= view.fromMs && shown.atMs <= view.toMs;
-  if (!isTestable || replayedMs(shown, group) !== undefined) return '';
+  if (shown.level === 'OK' || !lacksChange(shown, view, group)) return '';
 
   const trace = view.running.traces.find(({ key }) => key === group.key);
   const cause = trace && timingCause(trace, view);

@@ -116,3 +116,29 @@ test('lists what only the members can compare, without a tick', async () => {
   ).toBeTruthy();
   expect(screen.queryByRole('checkbox')).toBeNull();
 });
+
+test('a version that has changed since the review is not written, but shown', async () => {
+  const lab = await differences();
+  const { value: changed } = await lab.host.bridge.request('align.compare', null);
+  changed.items.find(({ id }) => id === 'host_threshold').texts['kapacitor-1'] += '\n// unseen';
+  await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
+  await lab.pass(200);
+
+  const { value: after } = await lab.host.bridge.request('align.compare', null);
+  expect(after.items.find(({ id }) => id === 'host_threshold').texts['kapacitor-3']).toBeNull();
+  await lab.user.click(rows().getByText('Changed since your review. Review it again'));
+  expect(screen.getByRole('region', { name: 'Difference in host_threshold' }).textContent).toContain('unseen');
+});
+
+test('what the members reported before a sync is not shown after it', async () => {
+  const lab = await differences();
+  let comparison = { result: 'different', differences: ['the task deadman_hosts differs'], inline: [] };
+  lab.host.options.api['GET /cluster'] = () => ({ members: [], comparison });
+  await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
+  await lab.pass(1_000);
+  expect(screen.queryByText('Can’t be synced here')).toBeNull();
+
+  comparison = { result: 'same', differences: [], inline: [] };
+  await lab.pass(10_000);
+  expect(screen.getByText('All members match')).toBeTruthy();
+});

@@ -20,6 +20,7 @@ import { useReportedDifference } from '../../shared/verdict/known-differences.ts
 import { memberOf } from '../../state/selectors/names.ts';
 import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
+import { wallNow } from '../../ui/clock.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
@@ -104,7 +105,8 @@ function Body({
   const members = useMemberNames().filter((name) => comparison.unread.every(({ member }) => member !== name));
   const all = useMemo(() => rowsOf(comparison), [comparison]);
   const rows = useMemo(() => all.filter(({ isDifferent }) => isDifferent), [all]);
-  const findings = useFindings(comparison, rows);
+  const [syncedAt, setSyncedAt] = useState(0);
+  const findings = useFindings(comparison, rows, syncedAt);
   const { versionOf, isTicked, decide } = useDecisions(rows);
   const [wanted, setWanted] = useState<string | null>(null);
 
@@ -113,7 +115,10 @@ function Body({
     readAgain();
     return comparing;
   };
-  const align = useAlign(again);
+  const align = useAlign(() => {
+    setSyncedAt(wallNow());
+    return again();
+  });
 
   const titleOfRow = ({ item }: Row): string => (item.kind === 'option' ? findings.optionTitle(item.id) : item.id);
   const listed: readonly ChangeRow[] = [

@@ -1,5 +1,5 @@
 /** What differs between the members, and the steps that make them equal. This module has no side effects. */
-import { cellsOf, itemName, type Cell } from '../../../electron/contract/alignment.ts';
+import { cellsOf, itemName, type Cell, type Reviewed } from '../../../electron/contract/alignment.ts';
 import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
 import { commandLine, curl, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
@@ -155,6 +155,19 @@ function optionSteps(wishes: readonly Wish[]): readonly Step[] {
     else open.set(member, [next, ...rest]);
   }
   return steps;
+}
+
+/** What the user has seen of a step's items. Its `like` may get an item only in one of the steps before it. */
+export function reviewedIn(step: Step, steps: readonly Step[]): Reviewed {
+  const earlier = steps.slice(0, steps.indexOf(step));
+  const textOn = (member: string, item: ComparedItem): string | null => {
+    const giver = earlier.find((one) => one.member === member && one.items.includes(item));
+    return giver === undefined ? (item.texts[member] ?? null) : textOn(giver.like, item);
+  };
+
+  return Object.fromEntries(
+    step.items.map((item) => [itemName(item), { before: textOn(step.member, item), after: textOn(step.like, item) }]),
+  );
 }
 
 /** The command line that updates one item on a member of a remote cluster. */

@@ -1,7 +1,7 @@
 /** Runs the steps that make the members equal, in order, and records each result. */
 import { CircleX, Equal } from 'lucide-react';
 import { useState } from 'react';
-import { itemName } from '../../../electron/contract/alignment.ts';
+import { changedSinceReview, itemName, type Reviewed } from '../../../electron/contract/alignment.ts';
 import type { Answer } from '../../../electron/contract/bridge.ts';
 import type { RequestOutput } from '../../../electron/contract/requests.ts';
 import { inList } from '../../../electron/contract/verdict/problem.ts';
@@ -10,7 +10,7 @@ import { useLab } from '../../shared/app/lab-context.tsx';
 import { memberOf } from '../../state/selectors/names.ts';
 import { counted } from '../../state/selectors/words.ts';
 import { showNote } from '../../ui/toasts.tsx';
-import { itemCommand, type Step } from './rows.ts';
+import { itemCommand, reviewedIn, type Step } from './rows.ts';
 
 interface StepResult {
   readonly state: 'running' | 'done' | 'failed';
@@ -33,14 +33,20 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
   /** Resolves with whether the step has worked. */
   const runStep = async (
     { member, like, items }: Step,
-    confirmed: { readonly confirmed?: string },
+    more: { readonly confirmed?: string; readonly reviewed: Reviewed },
   ): Promise<boolean> => {
     const only = items.map(itemName);
     const show = (result: StepResult): void =>
       setResults((known) => new Map([...known, ...only.map((name) => [name, result] as const)]));
 
     show({ state: 'running', text: `Changing ${member}` });
-    const error = errorOf(await bridge.request('align.run', { member, like, only, ...confirmed }));
+    const error = errorOf(await bridge.request('align.run', { member, like, only, ...more }));
+    if (error === changedSinceReview) {
+      show({ state: 'failed', text: 'Changed since your review. Review it again' });
+      showNote({ title: `Did not sync ${member}: ${error}. Review the new difference.`, icon: CircleX, tone: 'bad' });
+      return false;
+    }
+
     show(
       error === null
         ? { state: 'done', text: `Changed on ${member}` }
@@ -62,7 +68,7 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
     setRunning(true);
     setResults(new Map());
     let hasWorked = true;
-    for (const step of steps) hasWorked &&= await runStep(step, confirmed);
+    for (const step of steps) hasWorked &&= await runStep(step, { ...confirmed, reviewed: reviewedIn(step, steps) });
 
     if (hasWorked) showNote({ title: `Made ${changesText(steps)}.`, icon: Equal, durationMs: 4_000 });
     await compareAgain();

@@ -37,13 +37,19 @@ export interface Findings {
 /** They are read again with each comparison. */
 const rarely = { everyMs: 600_000 };
 
-export function useFindings(comparison: Comparison, different: readonly Row[]): Findings {
+/** The members compare themselves every two seconds, and then tell each other. Until then, they report the old state. */
+const settleMs = 5_000;
+
+/** `syncedAt` is when this screen has last changed a member. */
+export function useFindings(comparison: Comparison, different: readonly Row[], syncedAt: number): Findings {
   const isLab = useIsLab();
   const answering = useAnswering();
   const ours = useAreOriginals() ? [] : answering;
   const members = useHost((host) => host.members);
   const problems = useVerdict((verdict) => verdict.problems);
-  const report = useLive(ours[0] ?? null, getComparison, rarely).value;
+  const reading = useLive(ours[0] ?? null, getComparison, { everyMs: 3_000 });
+  const isSettling = reading.readAt !== null && reading.readAt < syncedAt + settleMs;
+  const report = isSettling || reading.error !== null ? null : reading.value;
   // A lab's files are compared whole.
   const files = useEachLive(isLab ? [] : ours, getEffectiveConfig, rarely);
   const entries = useEachLive(isLab ? [] : answering, listEntries, rarely);
@@ -53,7 +59,7 @@ export function useFindings(comparison: Comparison, different: readonly Row[]): 
   const hasOptionRows = different.some(({ item }) => item.kind === 'option');
   const isNews = ({ code }: Problem): boolean =>
     unsyncableCodes.has(code) ||
-    (!hasOptionRows && (code === 'services-differ' || (code === 'settings-differ' && inFiles.length === 0)));
+    (!hasOptionRows && !isSettling && (code === 'services-differ' || (code === 'settings-differ' && inFiles.length === 0)));
   const found = [...inFiles, ...problems.filter(isNews).map(problemFinding)];
 
   const nameAt = (address: string): string => {

@@ -38,6 +38,18 @@ export function taskRows(lists: ReadonlyMap<string, readonly ListedTask[]>): rea
   }));
 }
 
+type TaskLists = ReadonlyMap<string, { readonly tasks: readonly ListedTask[] }>;
+
+/** The tasks of the `compared` members, and those that only `lost` members have had, which must not vanish. */
+export function withStrandedTasks(compared: TaskLists, lost: TaskLists): ReadonlyMap<string, readonly ListedTask[]> {
+  const lists = new Map(Array.from(compared, ([name, { tasks }]) => [name, tasks]));
+  if (lost.size === 0) return lists;
+
+  const known = new Set([...lists.values()].flat().map(({ id }) => id));
+  for (const [name, { tasks }] of lost) lists.set(name, tasks.filter(({ id }) => !known.has(id)));
+  return lists;
+}
+
 function taskVersion({ script, dbrps, status, vars }: ListedTask): string {
   return JSON.stringify([withoutTrailingSpaces(script), dbrps, status, vars ?? {}]);
 }

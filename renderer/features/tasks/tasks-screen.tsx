@@ -4,13 +4,13 @@ import { useMemo, useState, type ReactElement } from 'react';
 import { uncompiledCause } from '../../../member/api/odd-entries.ts';
 import { catalogs, useCatalogs, useUnreadCatalogs } from '../../shared/api/catalog.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
-import { useAnswering } from '../../shared/api/use-live.ts';
+import { useAnswering, useLastHeard } from '../../shared/api/use-live.ts';
 import { useLives } from '../../shared/api/use-source.ts';
 import { useCanChange, useHasOriginalApi, useIsLab, useMemberNames } from '../../shared/app/lab-context.tsx';
 import { goTo, openScripts, session, templateKey, useSession } from '../../shared/app/session.ts';
 import { chooseFolder, useProject } from '../../shared/project/use-project.ts';
 import { discardNewTask, openNewRule, useIsNewRuleOpen, useNewTask } from '../../shared/rules/new-task.ts';
-import { greyWhenStale, ReadAge } from '../../shared/screen-parts/list-parts.tsx';
+import { greyWhenStale, ReadAge, UnknownList } from '../../shared/screen-parts/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
 import { counted, listed } from '../../state/selectors/words.ts';
@@ -80,15 +80,14 @@ function usePageKey() {
   };
 }
 
-/** The list leaves out members that are down. A task's page needs them all, because they still have the task. */
+/** The list compares only the members that were heard last. A task's page needs them all, because they still have the task. */
 function useMembersToRead({ isList }: { readonly isList: boolean }): readonly string[] {
-  const answering = useAnswering();
+  const heard = useLastHeard();
   const allMembers = useMemberNames();
 
   // InfluxData's servers don't stand in for each other.
   const areOriginals = useHasOriginalApi();
-  const canOthersStandIn = !areOriginals && answering.length > 0;
-  return isList && canOthersStandIn ? answering : allMembers;
+  return isList && !areOriginals ? heard : allMembers;
 }
 
 function useTemplateRows(members: readonly string[]): readonly TemplateRow[] {
@@ -149,7 +148,7 @@ function TaskList({ rows, templates, members }: TaskListProps): ReactElement {
       />
       <BrokenTemplates members={members} />
       {isLoading && <TasksUnread members={unread.length > 0 ? unread : members} />}
-      {!isLoading && isEmpty && <NoTasks />}
+      {!isLoading && isEmpty && <NoTasks members={members} />}
       {!isLoading && !isEmpty && (
         <div data-region="canvas" className="flex min-h-0 flex-1 flex-col">
           <ReadingNotice />
@@ -172,8 +171,10 @@ function ReadingNotice(): ReactElement {
   const allMembers = useMemberNames();
   const away = allMembers.filter((name) => !answering.includes(name));
   const isAnyAway = away.length > 0;
+  const known = useCatalogs(away);
+  const unread = away.filter((name) => !known.has(name));
 
-  const readAt = useOldestReading(answering.length > 0 ? answering : allMembers);
+  const readAt = useOldestReading(useLastHeard());
   const hasReading = readAt !== Infinity;
 
   return (
@@ -184,6 +185,7 @@ function ReadingNotice(): ReactElement {
       )}
     >
       {isAnyAway && <Named text={`The figures of ${listed(away)} are unknown. `} />}
+      {unread.length > 0 && <Named text={`A task that is only on ${listed(unread)} is not listed. `} />}
       {hasReading && (
         <span className={hiddenUnlessOverdue}>
           This list was <ReadAge at={readAt} />.
@@ -246,8 +248,12 @@ function TasksUnread({ members }: { readonly members: readonly string[] }): Reac
   );
 }
 
-function NoTasks(): ReactElement {
+function NoTasks({ members }: { readonly members: readonly string[] }): ReactElement {
   const canChange = useCanChange();
+  const isLost = useAnswering().length === 0;
+  const readAt = Math.max(0, ...Array.from(useLives(catalogs, members).values(), (live) => live.readAt ?? 0));
+  if (isLost) return <UnknownList what="tasks" emptyAt={readAt || null} />;
+
   return (
     <div data-region="canvas" className="min-h-0 flex-1">
       <EmptyPanel

@@ -408,3 +408,16 @@ test('a lost connection keeps the handlers that it has read, and says how old th
   expect(slackOps()).toBeTruthy();
   expect(screen.getByText(/^read \d+ s ago/)).toBeTruthy();
 });
+
+test('the topics are unknown while nothing answers', async () => {
+  const { host, pass } = await renderLab('remote-well', { screen: 'settings' });
+  host.bridge.request = async () => ({ ok: false, error: { code: 'unreachable', message: 'no route', details: null } });
+  host.cluster.set({ part: 'topics', value: [] });
+  for (const member of host.cluster.state.members)
+    host.cluster.set({ part: 'member', value: { ...member, process: 'unreachable' } });
+  act(() => session.setState({ screen: 'topics' }));
+  await pass(1_000);
+
+  expect(screen.getByText('The topics are unknown')).toBeTruthy();
+  expect(screen.queryByText('No topics yet')).toBeNull();
+});

@@ -10,7 +10,7 @@ import { hasMod } from '../../shared/app/keys.ts';
 import { useCanChange, useHost, useLacks } from '../../shared/app/lab-context.tsx';
 import { openNewHandler, session, useSession, useWantedSearch } from '../../shared/app/session.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
-import { NoMatches, ReadAge } from '../../shared/screen-parts/list-parts.tsx';
+import { NoMatches, ReadAge, UnknownList } from '../../shared/screen-parts/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { handlerProblems } from '../../shared/verdict/handler-problems.ts';
 import { useVerdict } from '../../shared/verdict/use-verdict.ts';
@@ -20,7 +20,7 @@ import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { OfferCommand } from '../../ui/command-offer.tsx';
-import { EmptyPanel, ErrorPanel } from '../../ui/panels.tsx';
+import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { useStable } from '../../ui/use-stable.ts';
 import { HandlerPane } from './handler-pane.tsx';
@@ -117,7 +117,7 @@ export default function TopicsScreen(): ReactElement {
         onKeyDownCapture={(event) => onFormKey(event, editing)}
         onKeyDown={(event) => isClosingKey(event) && close()}
       >
-        {blocks.length === 0 && <NoTopics />}
+        {blocks.length === 0 && <NoTopics data={data} />}
         {blocks.length > 0 && found.length === 0 && <NoMatches what="topics" onClear={() => setSearch('')} />}
         {found.length > 0 && (
           <TopicTable
@@ -199,7 +199,19 @@ function ReadError({ data }: { readonly data: TopicData }): ReactElement | null 
   );
 }
 
-function NoTopics(): ReactElement {
+function NoTopics({ data: { readAt, listError } }: { readonly data: TopicData }): ReactElement {
+  const isLost = useAnswering().length === 0;
+  if (isLost) return <UnknownList what="topics" emptyAt={readAt} />;
+
+  if (listError !== null)
+    return <ErrorPanel title="The topics are unknown." original={listError} onRetry={readAgain} className="flex-1" />;
+  if (readAt === null)
+    return (
+      <div className="flex-1">
+        <LoadingPanel what="Reading the topics" />
+      </div>
+    );
+
   return (
     <div className="flex-1">
       <EmptyPanel icon={Split} title="No topics yet">

@@ -49,6 +49,8 @@ export interface TopicData {
   readonly member: string | null;
   /** When that member has last listed its topics. */
   readonly readAt: number | null;
+  /** Why its last listing has failed. */
+  readonly listError: string | null;
 }
 
 /** For a topic that the members list without handlers, or don't list. */
@@ -115,7 +117,8 @@ export function useTopicData(own: string | null, shown: readonly string[], backl
         };
       },
     );
-    return { rows: rows.sort(byName), handlers, member, readAt: lists.get(member ?? '')?.readAt ?? null };
+    const { readAt = null, error } = lists.get(member ?? '') ?? {};
+    return { rows: rows.sort(byName), handlers, member, readAt, listError: error?.message ?? null };
   }, [
     named,
     alerts,

@@ -66,7 +66,7 @@ function useScreenNotes(): Partial<Record<ScreenPlace['id'], string>> {
   const topicCount = useHost((host) => host.topics.length);
 
   // `unreadOpen` has the topics that are firing, but whose alerts have not been read yet.
-  const isAnyFiring = (firing.alerts?.length ?? 0) + firing.unreadOpen.length > 0;
+  const isAnyFiring = (firing.incidents?.length ?? 0) + firing.unreadOpen.length > 0;
 
   const notes: Partial<Record<ScreenPlace['id'], string>> = {};
   if (problemCount > 0) notes.topology = counted(problemCount, 'problem');

@@ -7,10 +7,11 @@ import { listSilences } from '../../../member/api/routes/alerts.ts';
 import type { silenceList } from '../../../member/api/silences.ts';
 import { ok } from '../../../member/base/errors/result.ts';
 import type { z } from 'zod';
-import { useAnswering } from '../api/use-live.ts';
+import { useLastHeard } from '../api/use-live.ts';
 import { useValues } from '../api/use-source.ts';
 import { useHasOriginalApi, useHost, useIsPast, useMemberNames } from '../app/lab-context.tsx';
 import { unreadOpenTopics, withWorstLevels, type UnreadTopic } from './firing.ts';
+import { incidentsIn } from './heartbeats.ts';
 import { withSeenLevels, type SeenFiring } from './seen-levels.ts';
 import { figure } from '../../state/selectors/words.ts';
 import type { Source } from '../api/source.ts';
@@ -50,6 +51,8 @@ export const silenceLists: Source<z.infer<typeof silenceList>> = {
 export interface ClusterFiring {
   /** Null until a member has been read. */
   readonly alerts: readonly Firing[] | null;
+  /** The same without the heartbeats that work. These are what *Firing* lists and counts. */
+  readonly incidents: readonly Firing[] | null;
   /** Each has at least one alert besides `alerts`. */
   readonly unreadOpen: readonly UnreadTopic[];
   /** The members whose lists count: those that respond, or the last ones that did. */
@@ -64,25 +67,29 @@ export interface ClusterFiring {
   readonly isWhole: boolean;
 }
 
-/** Several components need the same merged list, and it may be long. */
-let lastMerge: { readonly lists: readonly unknown[]; readonly alerts: readonly Firing[] } | null = null;
+type Merged = Readonly<Record<'alerts' | 'incidents', readonly Firing[]>>;
 
-function merged(lists: ReadonlyMap<string, MemberFiring>): readonly Firing[] {
+/** Several components need the same merged list, and it may be long. */
+let lastMerge: (Merged & { readonly lists: readonly unknown[] }) | null = null;
+
+function merged(lists: ReadonlyMap<string, MemberFiring>): Merged {
   const parts = [...lists].flatMap(([member, { alerts }]) => [member, alerts]);
-  if (lastMerge?.lists.length !== parts.length || lastMerge.lists.some((part, at) => part !== parts[at]))
-    lastMerge = { lists: parts, alerts: mergeFiring(lists) };
-  return lastMerge.alerts;
+  if (lastMerge?.lists.length !== parts.length || lastMerge.lists.some((part, at) => part !== parts[at])) {
+    const alerts = mergeFiring(lists);
+    lastMerge = { lists: parts, alerts, incidents: incidentsIn(alerts) };
+  }
+  return lastMerge;
 }
 
 export function useFiring(): ClusterFiring {
-  const answering = useAnswering();
+  const heard = useLastHeard();
   const isLive = useHost((host) => host.lab.status === 'running');
   const isPast = useIsPast();
   const all = useMemberNames();
   const areApart = useHost((host) => host.members.some(({ clusterState }) => clusterState !== 'initialized'));
   const members = useMemo(
-    () => (isPast || !isLive ? [] : answering.length > 0 ? answering : all),
-    [all, answering, isLive, isPast],
+    () => (isPast || !isLive ? [] : heard),
+    [heard, isLive, isPast],
   );
   const lists = useValues(firingLists, members);
   return useMemo(() => {
@@ -91,9 +98,10 @@ export function useFiring(): ClusterFiring {
     const topics = { all: read.length, failed, unread: read.filter((one) => !isRead(one)).length };
     // A cluster's members share their topics. Separate servers each have their own.
     const unread = (areApart ? all : members).filter((member) => !lists.has(member));
-    const alerts = lists.size === 0 ? null : merged(lists);
+    const { alerts, incidents } = lists.size === 0 ? { alerts: null, incidents: null } : merged(lists);
     return {
       alerts,
+      incidents,
       unreadOpen: unreadOpenTopics(lists.values(), alerts ?? []),
       members,
       lists,
@@ -106,8 +114,8 @@ export function useFiring(): ClusterFiring {
 }
 
 /** Such as `12 open`, or `150+ open` if there may be more. */
-export function openWords({ alerts, unreadOpen, isWhole }: ClusterFiring): string {
-  return `${figure((alerts?.length ?? 0) + unreadOpen.length)}${isWhole ? '' : '+'} open`;
+export function openWords({ incidents, unreadOpen, isWhole }: ClusterFiring): string {
+  return `${figure((incidents?.length ?? 0) + unreadOpen.length)}${isWhole ? '' : '+'} open`;
 }
 
 /** The cluster's topics, with levels that are right for an original Kapacitor too. */
@@ -128,10 +136,10 @@ export function isUnchecked(
 
 /** The counts beside the views of the Alerts screen. */
 export function useAlertViewCounts(): Readonly<Record<string, number | null>> {
-  const { alerts, capable, topics } = useFiring();
+  const { incidents, capable, topics } = useFiring();
   const [silences] = useValues(silenceLists, capable.slice(0, 1)).values();
   return {
-    firing: topics.unread > 0 ? null : (alerts?.length ?? null),
+    firing: topics.unread > 0 ? null : (incidents?.length ?? null),
     silences: silences?.silences.filter(({ status }) => status === 'active').length ?? null,
   };
 }

@@ -7,8 +7,9 @@ import { z } from 'zod';
 import { toHostResult } from '../../../electron/contract/api-answers.ts';
 import { checkJson } from '../../../member/api/client.ts';
 import type { ReadRequest } from '../../../member/api/routes/route.ts';
+import { lastHeard } from '../../state/selectors/last-heard.ts';
 import { useStable } from '../../ui/use-stable.ts';
-import { useHost, useIsLab, useLab, useMemberNames } from '../app/lab-context.tsx';
+import { useHost, useIsLab, useLab } from '../app/lab-context.tsx';
 import { isUnread, nothingYet, type Live } from '../query/live.ts';
 import type { Question } from '../query/question.ts';
 import { useQuestions, wholeLive } from '../query/use-question.ts';
@@ -129,8 +130,14 @@ export function useAnswering(): readonly string[] {
   return useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
 }
 
-/** The members that respond. On a lost connection, it is all of them, so that their last readings stay on the screen. */
+/** The members that respond. If none does, it is those that were lost last, so that their readings stay on the screen. */
+export function useLastHeard(): readonly string[] {
+  const names = useHost((host) => lastHeard(host.members).join('\n'));
+  return useMemo(() => (names === '' ? [] : names.split('\n')), [names]);
+}
+
+/** Like `useLastHeard`, but a lab whose members are all down has none. */
 export function useAsked(): readonly string[] {
-  const [answering, all] = [useAnswering(), useMemberNames()];
-  return useIsLab() || answering.length > 0 ? answering : all;
+  const [answering, heard] = [useAnswering(), useLastHeard()];
+  return useIsLab() ? answering : heard;
 }

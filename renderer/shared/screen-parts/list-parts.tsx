@@ -1,5 +1,5 @@
 /** The parts around a long list: its one-sentence summary, its filters, and the age of its data. */
-import { ChevronDown, CircleAlert, CircleX, SearchX, type LucideIcon } from 'lucide-react';
+import { ChevronDown, CircleAlert, CircleHelp, CircleX, SearchX, type LucideIcon } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { staleMs } from '../../state/selectors/remote-story.ts';
 import { age, figure } from '../../state/selectors/words.ts';
@@ -89,6 +89,19 @@ export function NoMatches({ what, onClear }: { readonly what: string; readonly o
         title={`No matching ${what}`}
         action={<Button onClick={onClear}>Clear filters</Button>}
       />
+    </div>
+  );
+}
+
+/** Stands in for a list that is empty only for lack of an answer. `emptyAt` is when it was last read, with no entry. */
+export function UnknownList({ what, emptyAt }: { readonly what: string; readonly emptyAt: number | null }): ReactElement {
+  const now = useWallNow(1000);
+
+  return (
+    <div className="min-h-0 flex-1">
+      <EmptyPanel icon={CircleHelp} title={`The ${what} are unknown`}>
+        No member is responding.{emptyAt !== null && ` There were none ${age(Math.max(0, now - emptyAt))} ago.`}
+      </EmptyPanel>
     </div>
   );
 }

@@ -112,6 +112,15 @@ export function endsTest({ section }: EntryName): boolean {
   return section === 'pagerduty' || section === 'pagerduty2';
 }
 
+/** The requests of a test, for the one question before it. Empty if it takes a handler, which is only found later. */
+export function testRequests(entry: EntryName): readonly ChangeRequest<TestResult>[] {
+  if (Object.hasOwn(byHandler, entry.section)) return [];
+
+  const options = testOptions(entry);
+  const raise = testService(entry.section, options);
+  return endsTest(entry) ? [raise, testService(entry.section, { ...options, level: 'OK' })] : [raise];
+}
+
 export async function sendTest(
   api: MemberApi,
   member: Member,
@@ -123,18 +132,19 @@ export async function sendTest(
     const error = answer.ok ? testError(answer.value) : answer.error.message;
     return error && maskedAnswer(error, entry);
   };
-  const used = ownOf(byHandler, entry.section);
-  if (used === undefined) {
-    const options = testOptions(entry);
-    const error = await post(testService(entry.section, options));
-    if (error !== null || !endsTest(entry)) return error;
-    const ofOk = await post(testService(entry.section, { ...options, level: 'OK' }));
+  const [raise, end] = testRequests(entry);
+  if (raise !== undefined) {
+    const error = await post(raise);
+    if (error !== null || end === undefined) return error;
+    const ofOk = await post(end);
     return ofOk === null ? null : `it has opened an incident, but its OK was not sent, so resolve it yourself: ${ofOk}`;
   }
+
+  const used = ownOf(byHandler, entry.section);
   for (const topic of topics) {
     const listed = await readHandlers(api, member.name, topic);
     if (!listed.ok) return listed.error.message;
-    const handler = listed.value.find((one) => one.kind === used.kind && one.options?.[used.option] === entry.name);
+    const handler = listed.value.find((one) => one.kind === used?.kind && one.options?.[used.option] === entry.name);
     if (handler !== undefined) return post(testHandler({ topic, handler: handler.id }));
   }
   return `no handler names ${titleOf(entry)} yet, so there is nowhere to send it`;

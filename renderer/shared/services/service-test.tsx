@@ -1,11 +1,13 @@
 import { useState, type ReactElement } from 'react';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { isAlertService } from '../../../member/config/schema.ts';
-import { useMemberApi } from '../api/member-api.ts';
-import { useHost } from '../app/lab-context.tsx';
+import { postCommand } from '../../state/selectors/commands.ts';
+import { confirmation } from '../api/confirm-change.ts';
+import { memberApi } from '../api/member-api.ts';
+import { useHost, useLab } from '../app/lab-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import type { EntryName } from './entries.ts';
-import { canTest, endsTest, sendTest } from './service-calls.ts';
+import { canTest, endsTest, sendTest, testRequests } from './service-calls.ts';
 
 interface ServiceTestProps {
   readonly member: LabMember;
@@ -26,9 +28,16 @@ export function testWords(entry: EntryName) {
 
 /** The function resolves with an error message, or with null for success. */
 export function useSendTest(): (member: LabMember, entry: EntryName) => Promise<string | null> {
-  const api = useMemberApi();
+  const { bridge, feed } = useLab();
   const topics = useHost((host) => host.topics).flatMap(({ topic, handlers }) => (handlers > 0 ? topic : []));
-  return (member, entry) => sendTest(api, member, entry, topics);
+  return (member, entry) => {
+    const all = testRequests(entry).map((request) => ({ member: member.name, command: postCommand(member, request) }));
+
+    // One answer covers the alert and its OK. A second question could leave the incident open.
+    let answer: ReturnType<typeof confirmation> | undefined;
+    const confirmOnce: typeof confirmation = (host, asked) => (answer ??= confirmation(host, all.length > 0 ? all : asked));
+    return sendTest(memberApi(bridge, () => feed.store.getState().host, confirmOnce), member, entry, topics);
+  };
 }
 
 /** It sends, so it counts as a change: a read-only connection refuses it, and a production cluster asks first. */

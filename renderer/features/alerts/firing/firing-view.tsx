@@ -39,6 +39,7 @@ import { groupingOptions, levelOptions, stateOptions } from './firing-facets.ts'
 import { FiringInspector } from './firing-inspector.tsx';
 import { FiringList, type Selection } from './firing-list.tsx';
 import { filterUnread, type Grouping } from './firing-rows.ts';
+import { HeartbeatLine } from './heartbeat-line.tsx';
 import { RefusedRecoveries } from './refused-recoveries.tsx';
 import { useAlertActions } from './use-alert-actions.tsx';
 import { useFiringLabels, type FiringLabels } from './use-firing-labels.ts';
@@ -47,13 +48,14 @@ const none: readonly Firing[] = [];
 
 export default function FiringView(): ReactElement {
   const firing = useFiring();
-  const alerts = firing.alerts ?? none;
+  const alerts = firing.incidents ?? none;
   const { filter, setFilter, grouping, facets } = useFiringFilter(firing);
   const labels = useFiringLabels(alerts, firing.capable[0] ?? null);
 
   const banners = (
     <>
       <Trouble firing={firing} labels={labels} onShowFailing={() => setFilter({ ...noFilter, state: 'failing' })} />
+      <HeartbeatLine alerts={firing.alerts ?? none} />
       <RefusedRecoveries lists={firing.lists} />
       <FilterChips facets={facets} />
     </>
@@ -97,7 +99,7 @@ export default function FiringView(): ReactElement {
   );
 }
 
-function useFiringFilter({ alerts, unreadOpen, capable }: ClusterFiring) {
+function useFiringFilter({ incidents: alerts, unreadOpen, capable }: ClusterFiring) {
   const [filter, setFilter] = useState({ ...noFilter, text: useWantedSearch() });
   const [chosenGrouping, setGrouping] = useState<Grouping | null>(null);
   const hasStates = capable.length > 0;
@@ -203,7 +205,7 @@ function Trouble({
   readonly firing: ClusterFiring;
   readonly onShowFailing: () => void;
 }): ReactElement | null {
-  const { alerts, isWhole } = firing;
+  const { incidents: alerts, isWhole } = firing;
   const failing = useMemo(() => alerts?.filter(stateFilters.failing) ?? [], [alerts]);
   if (alerts === null) return null;
   const stranded = alerts.filter(({ state }) => state === 'no-owner').length;

@@ -1,5 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { FakeApiError } from '../../../testing/fake-api.ts';
 import { renderLab } from '../../../testing/render-lab.tsx';
 // The app lazy-loads this view, and the test's clock is frozen.
 import './firing-view.tsx';
@@ -83,4 +84,57 @@ test('a lost connection keeps an alert’s handlers and level changes, and says 
   expect(details.getByRole('list', { name: 'Level changes' }).textContent).toContain('CRITICAL');
   expect(details.getByText(/^These details were read \d+ s ago/)).toBeTruthy();
   expect(details.queryByText(/no route/)).toBeNull();
+});
+
+const anAlert = (id, part = {}) => ({
+  topic: 'cpu',
+  id,
+  level: 'CRITICAL',
+  message: '',
+  since: '2026-11-25T00:00:00Z',
+  delivery: 'delivered',
+  ...part,
+});
+
+test('an alert that recovered after one member was lost stays away when the rest is lost', async () => {
+  const { host, pass } = await renderLab('remote-well', { screen: 'alerts' });
+  let alerts = [anAlert('web-1')];
+  const lost = new Set();
+  host.options.api['GET /alerts/firing'] = ({ member }) => {
+    if (lost.has(member)) throw new FakeApiError(502, 'no route');
+    return { alerts };
+  };
+  const lose = (members) => {
+    for (const member of members) {
+      lost.add(member.name);
+      const value = { ...member, process: 'unreachable', processSince: Date.now(), seenAt: Date.now() - 1_000 };
+      host.cluster.set({ part: 'member', value });
+    }
+  };
+  await pass(3_000);
+  expect(screen.getByRole('tab', { name: 'Firing 1' })).toBeTruthy();
+
+  lose(host.cluster.state.members.slice(0, 1));
+  alerts = [];
+  await pass(5_000);
+  lose(host.cluster.state.members.slice(1));
+  await pass(20_000);
+  expect(screen.getByText(/^Nothing was firing \d+ s ago/)).toBeTruthy();
+});
+
+test('only the INFO alerts of the task heartbeat are folded, and one that has stopped is a problem', async () => {
+  const { host, pass } = await renderLab('remote-well', { screen: 'alerts' });
+  const beat = { task: 'heartbeat', topic: 'heartbeat', level: 'INFO' };
+  const others = [anAlert('warned', { ...beat, level: 'WARNING' }), anAlert('other', { ...beat, task: 'pulse' })];
+  let stale = false;
+  host.options.api['GET /alerts/firing'] = () => ({ alerts: [anAlert('a', beat), anAlert('b', { ...beat, stale }), ...others] });
+  await pass(3_000);
+  expect(screen.getByText(/^2 heartbeats\./)).toBeTruthy();
+  expect(screen.getByRole('tab', { name: 'Firing 2' })).toBeTruthy();
+  expect(screen.getByText('2 open')).toBeTruthy();
+
+  stale = true;
+  await pass(3_000);
+  expect(screen.getByText('1 heartbeat has stopped:')).toBeTruthy();
+  expect(screen.getByRole('tab', { name: 'Firing 3' })).toBeTruthy();
 });

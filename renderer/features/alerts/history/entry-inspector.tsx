@@ -15,7 +15,8 @@ import { SeverityChip } from '../../../ui/chip.tsx';
 import { CopyButton } from '../../../ui/copy-button.tsx';
 import { Fold } from '../../../ui/fold.tsx';
 import { useNow } from '../../../ui/use-now.ts';
-import { AlertMoment, useRuleOf } from '../alert-moment.tsx';
+import { AlertMoment } from '../alert-moment.tsx';
+import { useRuleVersions } from '../use-rule-versions.ts';
 import { AlertFacts, HandlerItem, InspectorPane } from '../inspector-pane.tsx';
 import { MatchChips } from '../silences/silence-list.tsx';
 import { hasGivenUp, isAboutSilence, resultWords } from './entry-words.ts';
@@ -51,7 +52,7 @@ export function EntryInspector({ row, rows, addresses, onClose }: InspectorProps
   const isPast = useIsPast();
   const isLab = useIsLab();
   const change = entry?.kind === 'change' ? entry : null;
-  const rule = useRuleOf(change ?? { id, topic: '' });
+  const rule = useRuleVersions(change ?? { id, topic: '' })[0]?.rule;
   const isWide = trace !== null || change !== null;
   return (
     <InspectorPane label="History entry" isWide={isWide} isDrawer={isWide ? isSlim : isNarrow}>

@@ -10,7 +10,7 @@ import { useLives } from '../../../shared/api/use-source.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useCanChange } from '../../../shared/app/lab-context.tsx';
 import { nothingYet } from '../../../shared/query/live.ts';
-import { greyWhenStale, NoMatches, ReadAge } from '../../../shared/screen-parts/list-parts.tsx';
+import { greyWhenStale, NoMatches, ReadAge, UnknownList } from '../../../shared/screen-parts/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../../shared/screen-parts/screen-header.tsx';
 import { counted, figure, zone } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -80,6 +80,8 @@ export default function SilencesView(): ReactElement {
         <div className={isNarrow && open !== undefined ? 'hidden' : 'flex min-h-0 min-w-0 flex-1 flex-col'}>
           {value === null ? (
             <Unread error={error} />
+          ) : value.silences.length === 0 && error?.code === 'unreachable' ? (
+            <UnknownList what="silences" emptyAt={readAt} />
           ) : value.silences.length === 0 ? (
             <EmptyPanel
               icon={BellOff}

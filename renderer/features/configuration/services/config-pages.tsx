@@ -27,7 +27,7 @@ import { FilePage } from './file-page.tsx';
 import { RunningInspector } from './running-inspector.tsx';
 import { ServiceList, type ServiceMark } from './service-list.tsx';
 import { ServicePage, useCanConfigure } from './service-page.tsx';
-import type { TestResult } from './service-status.tsx';
+import type { TestResult } from './test-button.tsx';
 import { influxOutage, useServiceUses, worstDelivery } from './use-service-uses.ts';
 
 interface ConfigPagesProps {

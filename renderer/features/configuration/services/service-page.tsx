@@ -1,5 +1,5 @@
 /** One service of a connection: whether it works, its options, and who uses it. */
-import { Ellipsis, Lock, Send, Trash2 } from 'lucide-react';
+import { Ellipsis, Lock, Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { LabMember } from '../../../../electron/contract/state.ts';
 import { ok } from '../../../../member/base/errors/result.ts';
@@ -12,7 +12,6 @@ import { firstToChange, type ComparedOption, type Service } from '../../../share
 import { canTest } from '../../../shared/services/service-calls.ts';
 import type { ServiceChange } from '../../../shared/services/service-change.ts';
 import type { ServiceDrafts } from '../../../shared/services/service-drafts.ts';
-import { testWords } from '../../../shared/services/service-test.tsx';
 import { counted } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { TextField } from '../../../ui/fields.tsx';
@@ -22,7 +21,8 @@ import { ButtonMenu } from '../../../ui/menu.tsx';
 import { ActionBar } from '../../../ui/panels.tsx';
 import { useRefusal } from '../../../ui/refusals.ts';
 import { optionGrid, OptionRow } from './option-row.tsx';
-import { ServiceStatus, TestDialog, type TestResult } from './service-status.tsx';
+import { ServiceStatus } from './service-status.tsx';
+import { TestButton, type TestResult } from './test-button.tsx';
 import type { ServiceUses } from './use-service-uses.ts';
 import { UsedBy } from './used-by.tsx';
 
@@ -49,7 +49,6 @@ export function ServicePage(props: ServicePageProps): ReactElement {
   const canEdit = useCanConfigure();
   const canChange = useCanChange();
   const [review, setReview] = useState<{ readonly change: ServiceChange; readonly first: LabMember } | null>(null);
-  const [isTesting, setTesting] = useState(false);
   // The entry that this page has added is not in the way of its correction.
   const [before] = useState(services);
 
@@ -84,15 +83,7 @@ export function ServicePage(props: ServicePageProps): ReactElement {
           <h2 className="truncate text-md leading-7 font-semibold">{title}</h2>
           <span className="flex gap-1.5">
             {canChange && state === 'in use' && (
-              <Button
-                needs="change"
-                icon={Send}
-                isOff={isEdited || testers.length === 0}
-                title={whyNoTest(isEdited, testers)}
-                onClick={() => setTesting(true)}
-              >
-                {testWords(service).button}…
-              </Button>
+              <TestButton service={service} members={testers} whyOff={whyNoTest(isEdited, testers)} onResult={onTest} />
             )}
             {canEdit && state !== 'new' && elementKey !== null && (
               <ButtonMenu
@@ -145,9 +136,6 @@ export function ServicePage(props: ServicePageProps): ReactElement {
         </ActionBar>
       )}
       {review !== null && <ChangeDialog {...review} isForOne={isForOne} onClose={close} />}
-      {isTesting && (
-        <TestDialog service={service} members={testers} onResult={onTest} onClose={() => setTesting(false)} />
-      )}
     </section>
   );
 }

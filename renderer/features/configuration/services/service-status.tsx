@@ -1,28 +1,17 @@
 /** Whether a service works, as far as its deliveries and the latest test show. */
 import { problemEvidence } from '../../../../electron/contract/verdict/report-sentences.ts';
 import { Check } from 'lucide-react';
-import { useState, type ReactElement, type ReactNode } from 'react';
-import type { LabMember } from '../../../../electron/contract/state.ts';
+import type { ReactElement, ReactNode } from 'react';
 import { DeliverySummary } from '../../../shared/alerts/delivery-summary.tsx';
-import { notConfirmed } from '../../../shared/api/member-api.ts';
 import { useHost } from '../../../shared/app/lab-context.tsx';
 import type { Service } from '../../../shared/services/member-values.ts';
-import { testWords, useSendTest } from '../../../shared/services/service-test.tsx';
+import { testWords } from '../../../shared/services/service-test.tsx';
 import { useVerdict } from '../../../shared/verdict/use-verdict.ts';
 import { VerdictGlyph } from '../../../shared/verdict/verdict-glyph.tsx';
 import { listed, hourMinute } from '../../../state/selectors/words.ts';
-import { wallNow } from '../../../ui/clock.ts';
-import { Dialog } from '../../../ui/dialog.tsx';
-import { SelectField } from '../../../ui/fields.tsx';
 import { Icon } from '../../../ui/icon.tsx';
+import type { TestResult } from './test-button.tsx';
 import { influxOutage, worstDelivery, type ServiceUses } from './use-service-uses.ts';
-
-export interface TestResult {
-  readonly member: string;
-  readonly at: number;
-  /** Null if the test has passed. */
-  readonly error: string | null;
-}
 
 interface ServiceStatusProps {
   readonly service: Service;
@@ -112,44 +101,3 @@ function Line({
   );
 }
 
-interface TestDialogProps {
-  readonly service: Service;
-  readonly members: readonly LabMember[];
-  readonly onResult: (result: TestResult) => void;
-  readonly onClose: () => void;
-}
-
-export function TestDialog({ service, members, onResult, onClose }: TestDialogProps): ReactElement {
-  const send = useSendTest();
-  const [name, setName] = useState(members[0]?.name ?? '');
-  const words = testWords(service);
-
-  const run = async (): Promise<void> => {
-    const member = members.find((one) => one.name === name);
-    if (member === undefined) return;
-
-    const error = await send(member, service);
-    if (error !== notConfirmed.message) onResult({ member: name, at: wallNow(), error });
-    onClose();
-  };
-
-  return (
-    <Dialog
-      label={`Test ${service.title}`}
-      isOpen
-      onClose={onClose}
-      width={440}
-      confirm={{ children: words.button, onClick: run }}
-    >
-      <div className="grid gap-3 px-[22px] pb-[18px]">
-        <SelectField
-          label="From which member?"
-          value={name}
-          options={members.map((one) => ({ value: one.name, name: one.name }))}
-          onChange={setName}
-        />
-        {words.before !== '' && <p className="text-suspect">{words.before}</p>}
-      </div>
-    </Dialog>
-  );
-}

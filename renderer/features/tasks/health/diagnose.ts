@@ -84,7 +84,7 @@ function findingText({ cause, text, error }: TaskFindings[number]): string {
 function absenceProblems({ row: { enabledOn }, away, findings }: Evidence): Diagnosis[] {
   if (enabledOn.every((name) => away.includes(name))) {
     const verb = enabledOn.length === 1 ? 'is' : 'are';
-    return [{ kind: 'other', text: `it runs only on ${listed(enabledOn)}, which ${verb} not responding.` }];
+    return [{ kind: 'nowhere', text: `it runs only on ${listed(enabledOn)}, which ${verb} not responding.` }];
   }
 
   return findings.size === 0

@@ -7,6 +7,7 @@ type ReportedKind = NonNullable<(typeof causes)[Cause]['shown']>[0];
 
 /** What *Tasks* finds by itself, beside the causes that members report. */
 const ownLabels = {
+  nowhere: 'Running nowhere',
   other: 'Not working',
   differs: 'Differs between members',
   inline: 'Handlers in the script',

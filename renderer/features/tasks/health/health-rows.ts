@@ -48,7 +48,8 @@ interface Readings {
   readonly namesTasks: boolean;
   /** The `host:port` of each member's API. */
   readonly addresses: Readonly<Record<string, string>>;
-  readonly answering: readonly string[];
+  /** The members that were lost while others still responded. */
+  readonly away: readonly string[];
   readonly areOriginals: boolean;
   readonly sharesHandlers: boolean;
 }
@@ -56,11 +57,9 @@ interface Readings {
 export const loadSource = '[load] folder';
 
 export function healthRows(rows: readonly TaskRow[], readings: Readings, now: number): readonly HealthRow[] {
-  const { catalogs, findings, addresses, answering, areOriginals, sharesHandlers } = readings;
+  const { catalogs, findings, addresses, away, areOriginals, sharesHandlers } = readings;
   const [catalog] = catalogs.values();
   const members = [...catalogs.keys()];
-  // If no member responds, the connection is lost, and no single member counts as away.
-  const away = answering.length === 0 ? [] : members.filter((name) => !answering.includes(name));
 
   const alertsOf = readings.namesTasks ? namedAlerts(readings.alerts) : inferredAlerts(readings.alerts ?? [], rows);
   const loadedTasks = [...readings.loaded.values()].flat().filter(({ kind }) => kind === 'task');

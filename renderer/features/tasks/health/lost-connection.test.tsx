@@ -24,3 +24,22 @@ test('a lost connection keeps each task’s health with its time, and calls none
   expect(screen.getByRole('row', { name: /^door/ }).innerHTML).toMatch(/no field w \(As of [\d:]+\.\)/i);
   expect(screen.getByRole('row', { name: /^window/ }).innerHTML).toMatch(/At [\d:]+, no problem was found/);
 });
+
+test('a task stays in the list when the only member that has it is lost', async () => {
+  const { host, pass } = await renderLab('remote-well', { screen: 'tasks' });
+  const [first] = host.cluster.state.members;
+  host.options.api['GET /tasks'] = ({ member }) => ({
+    tasks: member === first.name ? [aTask('door'), aTask('lonely')] : [aTask('door')],
+  });
+  readAgain();
+  await pass(3_000);
+
+  const request = host.bridge.request.bind(host.bridge);
+  const lost = { ok: false, error: { code: 'unreachable', message: 'no route', details: null } };
+  host.bridge.request = async (name, input) => (input?.member === first.name ? lost : request(name, input));
+  host.cluster.set({ part: 'member', value: { ...first, process: 'unreachable' } });
+  await pass(5_000);
+
+  expect(screen.getByRole('row', { name: /^lonely/ }).textContent).toContain('Running nowhere');
+  expect(screen.getByRole('row', { name: /^door/ }).textContent).not.toMatch(/nowhere|missing/);
+});

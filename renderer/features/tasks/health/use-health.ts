@@ -3,16 +3,16 @@ import { useMemo } from 'react';
 import { firingLists, useFiring } from '../../../shared/alerts/use-firing.ts';
 import { catalogs as catalogLists, useCatalogs } from '../../../shared/api/catalog.ts';
 import { taskFigures } from '../../../shared/api/task-figures.ts';
-import { useAnswering } from '../../../shared/api/use-live.ts';
+import { useLastHeard } from '../../../shared/api/use-live.ts';
 import { useLives, useValues } from '../../../shared/api/use-source.ts';
-import { useHasOriginalApi, useHost } from '../../../shared/app/lab-context.tsx';
+import { useHasOriginalApi, useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
 import type { Live } from '../../../shared/query/live.ts';
 import { dayAndTime } from '../../../state/selectors/words.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import { useScriptSharing } from '../editor/use-script-sharing.ts';
 import { loadedDefinitions, notReported } from '../loaded-definitions.ts';
-import { taskRows } from '../task-rows.ts';
+import { taskRows, withStrandedTasks } from '../task-rows.ts';
 import { asKnownAt } from './diagnosis.ts';
 import { healthRows, type HealthRow } from './health-rows.ts';
 import { useFindings, useFindingsSource, useJudging, useKeptFindingsAt } from './use-findings.ts';
@@ -62,17 +62,22 @@ function withoutDiagnoses(row: HealthRow): HealthRow {
 
 function useRows(members: readonly string[]): readonly HealthRow[] | null {
   const catalogs = useCatalogs(members);
-  const figures = useValues(taskFigures, members);
+  const heard = useLastHeard();
+  const all = useMemberNames();
+  const away = useMemo(() => all.filter((name) => !heard.includes(name)), [all, heard]);
+  const leftOut = useCatalogs(all.filter((name) => !members.includes(name)));
+
+  // A lost member's last counters would pass for the current ones.
+  const figures = useValues(taskFigures, heard);
   const loaded = useValues(loadedDefinitions, members);
-  const { alerts, capable: membersWithAlertApi } = useFiring();
+  const { incidents: alerts, capable: membersWithAlertApi } = useFiring();
   const addresses = useAddresses();
   const sharesHandlers = useScriptSharing();
   const findings = useFindings();
-  const answering = useAnswering();
 
   const areOriginals = useHasOriginalApi();
 
-  const rows = useMemo(() => taskRows(new Map(Array.from(catalogs, ([name, { tasks }]) => [name, tasks]))), [catalogs]);
+  const rows = useMemo(() => taskRows(withStrandedTasks(catalogs, leftOut)), [catalogs, leftOut]);
   const namesTasks = membersWithAlertApi.length > 0;
 
   return useMemo(() => {
@@ -86,7 +91,7 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
       alerts,
       namesTasks,
       addresses,
-      answering,
+      away,
       areOriginals,
       sharesHandlers,
     };
@@ -95,7 +100,7 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
   }, [
     addresses,
     alerts,
-    answering,
+    away,
     areOriginals,
     catalogs,
     figures,

@@ -12,7 +12,7 @@ import { Icon } from '../../../ui/icon.tsx';
 
 export function FiringSummary(): ReactElement {
   const firing = useFiring();
-  const { alerts, topics } = firing;
+  const { incidents: alerts, topics } = firing;
   const origins = useMemo(() => describeOrigins(alerts ?? []), [alerts]);
   const undelivered = alerts?.filter(({ delivery }) => delivery === 'failing' || delivery === 'waiting').length ?? 0;
   const progress = `${figure(topics.all - topics.unread)} of ${counted(topics.all, 'topic')} read so far`;
@@ -36,9 +36,9 @@ export function FiringSummary(): ReactElement {
   );
 }
 
-function firingTitle({ alerts, unreadOpen, isWhole }: ClusterFiring): string {
+function firingTitle({ incidents, unreadOpen, isWhole }: ClusterFiring): string {
   // `unreadOpen` has the topics that are firing, but whose alerts have not been read. Each has at least one.
-  const count = (alerts?.length ?? 0) + unreadOpen.length;
+  const count = (incidents?.length ?? 0) + unreadOpen.length;
   if (count === 0) return isWhole ? 'Nothing is firing' : 'It is not known yet what is firing';
 
   return `${isWhole ? '' : 'At least '}${counted(count, 'alert is', 'alerts are')} firing`;
