@@ -75,9 +75,8 @@ test('production asks once before a task is redefined, and its tab returns after
   const app = await fresh();
   const remote = await connectTo(lab, app);
   const { page, tasks } = remote;
-  await page.getByRole('tab', { name: 'Details' }).click();
-  await page.getByText('Points per second', { exact: true }).click();
-  await expect(page.getByRole('group', { name: 'Points per second on each member' })).toBeVisible();
+  await page.getByRole('link', { name: 'Load', exact: true }).click();
+  await expect(page.getByRole('list', { name: 'Costliest rules' })).toContainText('saved');
   await markAsProduction(page);
   await expect(page.getByRole('tab', { name: 'prod-eu, production, read-only' })).toBeVisible();
   await allowChanges(page);

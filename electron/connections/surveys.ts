@@ -3,6 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { parseResponse } from '../../member/api/client.ts';
 import { listedWarnings } from '../../member/api/listed-warnings.ts';
 import { getInfluxConfig } from '../../member/api/routes/config.ts';
+import type { LoadHistory } from '../../member/api/routes/load-history.ts';
 import type { Place } from '../../member/base/rules/dbrp-statement.ts';
 import { maskedText } from '../../member/base/secrets/find-secrets.ts';
 import { err, ok, type Result } from '../../member/base/errors/result.ts';
@@ -93,6 +94,11 @@ export class Surveys {
     return true;
   }
 
+  /** What has been recorded of an original's load. */
+  loadOf(name: string): LoadHistory {
+    return this.#servers.get(name)?.surveyor.load.history ?? { samples: [], starts: [] };
+  }
+
   close(): void {
     this.#isClosed = true;
     clearInterval(this.#timer);
@@ -127,6 +133,7 @@ export class Surveys {
         if (survey !== undefined) updateMember(this.#options, name, ({ survey: _gone, ...rest }) => rest);
       } else if (process !== 'running') {
         this.#servers.get(name)?.surveyor.figures.expire();
+        this.#servers.get(name)?.surveyor.load.expire();
       } else if (report || cluster.isForeign(name)) {
         const server = this.#servers.get(name) ?? newSurveyedServer();
         this.#servers.set(name, server);

@@ -3,6 +3,7 @@
  * `changes` flag is true for calls that modify state.
  */
 import { z } from 'zod';
+import { loadHistory } from '../../member/api/routes/load-history.ts';
 import { backtestEstimate, backtestJob, backtestSample, sampleJob } from './jobs/backtest.ts';
 import { followCost, followSource } from './jobs/follow.ts';
 import { latestPoint } from '../../member/api/lab-store.ts';
@@ -393,6 +394,8 @@ export const requests = {
   'connection.probe': call(nothing, nothing, false),
   /** Adds an original's log to the stream `log` for a short time, and returns why it has ended. It ends any earlier reading. */
   'connection.readLog': call(logReading, logReadingEnd, false),
+  /** An original's load since the connection was opened. Our members keep their own. */
+  'connection.load': call(z.object({ member: memberName }), loadHistory, false),
   'connection.stopLog': call(nothing, nothing, false),
   /** Restarts the members, one by one, with another number of owners or another delay between them. */
   'config.owners': call(
@@ -423,7 +426,9 @@ export const requests = {
       like: memberName,
       only: z.array(z.string()),
       /** The texts that the user has reviewed, by the item's name. If one has changed since, nothing is written. */
-      reviewed: z.record(z.string(), z.object({ before: z.string().nullable(), after: z.string().nullable() })).optional(),
+      reviewed: z
+        .record(z.string(), z.object({ before: z.string().nullable(), after: z.string().nullable() }))
+        .optional(),
       /** The cluster's name, typed by the user. Needed for a production cluster. */
       confirmed: z.string().optional(),
     }),

@@ -17,6 +17,19 @@ export interface TaskCounts {
   readonly hasOpenWindow?: boolean;
 }
 
+/**
+ * Estimates how long a task has worked between two readings. Each node reports only its highest average time for one
+ * input, so this is rather too high.
+ */
+export function busyMsBetween(before: TaskBody['stats'], now: TaskBody['stats']): number {
+  let busyNs = 0;
+  for (const [name, { collected = 0, avg_exec_time_ns: eachNs = 0 }] of Object.entries(now?.['node-stats'] ?? {})) {
+    const earlier = before?.['node-stats']?.[name]?.['collected'] ?? 0;
+    busyNs += eachNs * (collected < earlier ? collected : collected - earlier);
+  }
+  return busyNs / 1e6;
+}
+
 /** Null if the task is not running. */
 export function taskCounts(stats: TaskBody['stats']): TaskCounts | null {
   const nodes = Object.entries(stats?.['node-stats'] ?? {});

@@ -10,6 +10,7 @@ import {
   Clapperboard,
   EqualNot,
   FileCode2,
+  Gauge,
   Inbox,
   LifeBuoy,
   ScrollText,
@@ -36,6 +37,7 @@ import { useNewTask } from '../shared/rules/new-task.ts';
 /** Screens with an editor load when they are first opened, because CodeMirror is large. */
 const ConfigurationScreen = lazy(() => import('../features/configuration/configuration-screen.tsx'));
 const DifferencesView = lazy(() => import('../features/differences/differences-view.tsx'));
+const LoadScreen = lazy(() => import('../features/load/load-screen.tsx'));
 const OptionsView = lazy(() => import('../features/configuration/options-view.tsx'));
 const WhatIfView = lazy(() => import('../features/configuration/what-if/what-if-view.tsx'));
 const TasksScreen = lazy(() => import('../features/tasks/tasks-screen.tsx'));
@@ -144,6 +146,7 @@ const screens: readonly ScreenPlace[] = [
     ],
   },
   { id: 'scenarios', name: 'Scenarios', icon: Clapperboard, body: <ScenariosScreen />, only: 'labs' },
+  { id: 'load', name: 'Load', icon: Gauge, body: <LoadScreen />, listedAt: 'members' },
   { id: 'differences', name: 'Differences', icon: EqualNot, body: <DifferencesView />, listedAt: 'members' },
   { id: 'settings', name: 'Settings', icon: Settings, body: <SettingsScreen />, listedAt: 'bottom' },
   {

@@ -133,6 +133,7 @@ export function connectionAnswers(state: () => HostState): ConnectionCalls {
     'connection.confirm': async () => null,
     'connection.probe': async () => null,
     'connection.readLog': async () => 'time-limit',
+    'connection.load': async () => ({ samples: [], starts: [] }),
     'connection.stopLog': async () => null,
     'work.progress': async ({ of }) => (of.endsWith('.compare') ? 'kapacitor-1: Read 300 tasks' : null),
     'work.cancel': async () => null,

@@ -266,6 +266,7 @@ export class ConnectionGateway implements WireServer {
         if (endpoint === null) throw new HostFailure('unreachable', `${reading.member} is not responding`);
         return this.logs.read(reading, endpoint);
       },
+      'connection.load': async ({ member }) => this.surveys?.loadOf(member) ?? { samples: [], starts: [] },
       'connection.stopLog': async () => {
         this.logs.stopReading();
         return null;

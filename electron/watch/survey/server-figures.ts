@@ -49,6 +49,7 @@ export class ServerFigures {
   shown: Survey['server'] = null;
   /** The server's cluster ID and server ID. Its subscriptions in InfluxDB are named after one of these. */
   ids: readonly string[] = [];
+  memoryBytes: number | null = null;
   #first: Reading | null = null;
   #previous: Reading | null = null;
   #last: Reading | null = null;
@@ -62,6 +63,12 @@ export class ServerFigures {
   /** Whether its count was the same in the last two readings. */
   standsStill(database: string): boolean {
     return this.#previous !== null && this.#previous.points.get(database) === this.#last?.points.get(database);
+  }
+
+  /** When the last reading was taken, and how many points had come by then. */
+  get received(): { readonly at: number; readonly points: number } | null {
+    const last = this.#last;
+    return last && { at: last.at, points: last.points.values().reduce((sum, count) => sum + count, 0) };
   }
 
   /** Makes the second reading due at once. */
@@ -84,7 +91,7 @@ export class ServerFigures {
   async read(ask: SurveyReader, now: () => number): Promise<void> {
     if (now() < this.#dueAt) return;
 
-    const answer = await ask(getDebugVars(['version', 'cluster_id', 'server_id', 'kapacitor']));
+    const answer = await ask(getDebugVars(['version', 'cluster_id', 'server_id', 'kapacitor', 'memstats']));
     if (!answer.ok) return;
 
     const { body, bytes } = answer.value;
@@ -97,6 +104,7 @@ export class ServerFigures {
     this.#previous = before;
     this.#last = reading;
     this.ids = [body.cluster_id, body.server_id];
+    this.memoryBytes = body.memstats === undefined ? null : body.memstats.Sys - body.memstats.HeapReleased;
 
     const startedAt = estimateStart(this.#first, reading);
     // The first rate is the average since the start. If that is unknown, it takes a second reading.

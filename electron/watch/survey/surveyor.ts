@@ -19,6 +19,7 @@ import { InfluxOutage } from './influx-outage.ts';
 import { listCounters, type CountedTask, type SurveyReader } from './requests.ts';
 import { CountedHistory } from './counted-task.ts';
 import { DefinitionCache } from './definitions.ts';
+import { LoadRecord } from './load-record.ts';
 import { originalWarnings, type RunningTask } from './original-warnings.ts';
 import { ServerFigures } from './server-figures.ts';
 
@@ -46,6 +47,7 @@ const bytesPerSecond = 8_000;
 export class Surveyor {
   readonly #summaries = new WeakMap<readonly Route[], RouteSummary>();
   readonly figures = new ServerFigures();
+  readonly load = new LoadRecord();
   readonly outage = new InfluxOutage();
   /** How often to read. It grows with the size of the list of tasks. */
   everyMs = usualEveryMs;
@@ -99,6 +101,7 @@ export class Surveyor {
     const defined = await this.#definitions.read(body.tasks, ask, isOnce);
     if (!defined.ok) return defined;
     if (isOriginal) await this.figures.read(ask, this.#now);
+    this.load.take(this.figures, body.tasks);
 
     // While this computer slept, nobody has watched.
     const elapsedMs = Math.min(at - this.readAt, 3 * this.everyMs);

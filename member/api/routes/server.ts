@@ -31,6 +31,8 @@ export const debugVars = z.object({
   server_id: z.string(),
   /** The statistics, under keys that mean nothing. */
   kapacitor: z.record(z.string(), statistic),
+  /** Go's own figures: the bytes that it has taken from the system, and given back. */
+  memstats: z.object({ Sys: count, HeapReleased: count }).optional(),
 });
 
 export type DebugVars = z.output<typeof debugVars>;

@@ -51,6 +51,8 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/cluster/duties': 'api',
   '/kapacitor/v1/cluster/receivers': 'api',
   '/kapacitor/v1/cluster/events': 'api',
+  '/kapacitor/v1/cluster/load-history': 'api',
+  '/kapacitor/v1/cluster/task-costs': 'api',
   '/kapacitor/v1/cluster/traffic': 'api',
   '/kapacitor/v1/config': 'config',
   '/kapacitor/v1/config/': 'config',

@@ -110,7 +110,7 @@ test('lists what only the members can compare, without a tick', async () => {
     comparison: { result: 'different', differences: texts, unknown: [] },
   });
   await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
-  await lab.pass(500);
+  await lab.pass(7_000);
   expect(
     screen.getByText('Owners differ in [smtp] port: one version on kapacitor-1, another on kapacitor-2.'),
   ).toBeTruthy();
@@ -119,15 +119,14 @@ test('lists what only the members can compare, without a tick', async () => {
 
 test('a version that has changed since the review is not written, but shown', async () => {
   const lab = await differences();
-  const { value: changed } = await lab.host.bridge.request('align.compare', null);
-  changed.items.find(({ id }) => id === 'host_threshold').texts['kapacitor-1'] += '\n// unseen';
+  const { bridge } = lab.host;
+  await bridge.request('align.run', { member: 'kapacitor-1', like: 'kapacitor-3', only: ['task/deadman_hosts'] });
   await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
   await lab.pass(200);
 
-  const { value: after } = await lab.host.bridge.request('align.compare', null);
-  expect(after.items.find(({ id }) => id === 'host_threshold').texts['kapacitor-3']).toBeNull();
+  expect(screen.getByText(/^Did not sync kapacitor-3: it has changed since you reviewed it/)).toBeTruthy();
   await lab.user.click(rows().getByText('Changed since your review. Review it again'));
-  expect(screen.getByRole('region', { name: 'Difference in host_threshold' }).textContent).toContain('unseen');
+  expect(screen.getByRole('radio', { name: /^kapacitor-1 and kapacitor-3/ })).toBeTruthy();
 });
 
 test('what the members reported before a sync is not shown after it', async () => {

@@ -59,7 +59,9 @@ export function useFindings(comparison: Comparison, different: readonly Row[], s
   const hasOptionRows = different.some(({ item }) => item.kind === 'option');
   const isNews = ({ code }: Problem): boolean =>
     unsyncableCodes.has(code) ||
-    (!hasOptionRows && !isSettling && (code === 'services-differ' || (code === 'settings-differ' && inFiles.length === 0)));
+    (!hasOptionRows &&
+      !isSettling &&
+      (code === 'services-differ' || (code === 'settings-differ' && inFiles.length === 0)));
   const found = [...inFiles, ...problems.filter(isNews).map(problemFinding)];
 
   const nameAt = (address: string): string => {

@@ -46,7 +46,11 @@ export function withStrandedTasks(compared: TaskLists, lost: TaskLists): Readonl
   if (lost.size === 0) return lists;
 
   const known = new Set([...lists.values()].flat().map(({ id }) => id));
-  for (const [name, { tasks }] of lost) lists.set(name, tasks.filter(({ id }) => !known.has(id)));
+  for (const [name, { tasks }] of lost)
+    lists.set(
+      name,
+      tasks.filter(({ id }) => !known.has(id)),
+    );
   return lists;
 }
 

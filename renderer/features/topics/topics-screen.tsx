@@ -157,7 +157,7 @@ function useTopicBlocks(opened: string | null, needed: readonly string[]) {
 
   const { rows: backlogs, readFrom } = useBacklogs();
   const data = useTopicData(opened, urgent, backlogs);
-  const { alerts } = useFiring();
+  const { incidents: alerts } = useFiring();
   const troubles = useStable(handlerProblems(useVerdict(({ problems }) => problems)));
   const blocks = useMemo(
     () => topicBlocks(data.rows, { backlogs, troubles, alerts: alerts ?? [] }),
@@ -199,12 +199,15 @@ function ReadError({ data }: { readonly data: TopicData }): ReactElement | null 
   );
 }
 
-function NoTopics({ data: { readAt, listError } }: { readonly data: TopicData }): ReactElement {
+function NoTopics({ data }: { readonly data: TopicData }): ReactElement {
+  const { readAt, error } = data.listing;
   const isLost = useAnswering().length === 0;
   if (isLost) return <UnknownList what="topics" emptyAt={readAt} />;
 
-  if (listError !== null)
-    return <ErrorPanel title="The topics are unknown." original={listError} onRetry={readAgain} className="flex-1" />;
+  if (error !== null)
+    return (
+      <ErrorPanel title="The topics are unknown." original={error.message} onRetry={readAgain} className="flex-1" />
+    );
   if (readAt === null)
     return (
       <div className="flex-1">
@@ -230,7 +233,9 @@ function neededTopics(topic: string | null, data: TopicData, editing: Editing): 
   return [...needed];
 }
 
-function TopicFacts({ data: { rows, member, readAt } }: { readonly data: TopicData }): ReactElement | null {
+function TopicFacts({ data: { rows, member, listing } }: { readonly data: TopicData }): ReactElement | null {
+  // The levels come from the host, also if this screen has never read the list.
+  const readAt = useHost(({ members }) => listing.readAt ?? Math.max(0, ...members.map(({ seenAt }) => seenAt ?? 0)));
   const isLost = useAnswering().length === 0;
   const areOriginals = useLacks('members');
   if (rows.length === 0) return null;
@@ -252,7 +257,7 @@ function TopicFacts({ data: { rows, member, readAt } }: { readonly data: TopicDa
           <span title="InfluxData’s Kapacitor does not sync handlers between servers.">on {member} only</span>
         </Fact>
       )}
-      {isLost && readAt !== null && <ReadAge at={readAt} />}
+      {isLost && readAt > 0 && <ReadAge at={readAt} />}
     </>
   );
 }

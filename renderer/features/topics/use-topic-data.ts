@@ -17,7 +17,7 @@ import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useHandlers, type TopicHandlers } from '../../shared/api/topics.ts';
 import { useAsked, useEachLive } from '../../shared/api/use-live.ts';
 import { useHasOriginalApi, useHost, useIsLab } from '../../shared/app/lab-context.tsx';
-import type { Live } from '../../shared/query/live.ts';
+import { nothingYet, type Live } from '../../shared/query/live.ts';
 import { useRuleNames } from '../../shared/tasks/rule-names.tsx';
 import { factsOf, hasHiddenScript } from '../../shared/tasks/task-facts.ts';
 import { isInlineTopic } from './who-gets-it.ts';
@@ -47,10 +47,8 @@ export interface TopicData {
   readonly handlers: ReadonlyMap<string, readonly HandlerSpec[]>;
   /** The member that the data is read from. Null if no member of a lab responds. */
   readonly member: string | null;
-  /** When that member has last listed its topics. */
-  readonly readAt: number | null;
-  /** Why its last listing has failed. */
-  readonly listError: string | null;
+  /** When that member has last listed its topics, and why it has failed to since. */
+  readonly listing: Live<unknown>;
 }
 
 /** For a topic that the members list without handlers, or don't list. */
@@ -117,8 +115,7 @@ export function useTopicData(own: string | null, shown: readonly string[], backl
         };
       },
     );
-    const { readAt = null, error } = lists.get(member ?? '') ?? {};
-    return { rows: rows.sort(byName), handlers, member, readAt, listError: error?.message ?? null };
+    return { rows: rows.sort(byName), handlers, member, listing: lists.get(member ?? '') ?? nothingYet };
   }, [
     named,
     alerts,

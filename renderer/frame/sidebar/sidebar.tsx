@@ -30,7 +30,7 @@ export function Sidebar(): ReactElement {
 
   const linksAt = (place: ScreenPlace['listedAt']) =>
     screensFor(isLab)
-      .filter((screen) => screen.listedAt === place)
+      .filter((screen) => screen.listedAt === place && (screen.id !== 'differences' || showsDifferences))
       .map((screen) => <ScreenLink key={screen.id} screen={screen} note={null} />);
 
   return (
@@ -48,7 +48,7 @@ export function Sidebar(): ReactElement {
       ))}
       {isNarrow ? <div className="my-2.5 h-px w-6 shrink-0 bg-line-2" /> : <MembersTitle />}
       <MemberLinks />
-      {showsDifferences && linksAt('members')}
+      {linksAt('members')}
       <div className="mt-auto pt-2" />
       {linksAt('bottom')}
     </nav>

@@ -7,7 +7,7 @@ import { listSilences } from '../../../member/api/routes/alerts.ts';
 import type { silenceList } from '../../../member/api/silences.ts';
 import { ok } from '../../../member/base/errors/result.ts';
 import type { z } from 'zod';
-import { useLastHeard } from '../api/use-live.ts';
+import { useAnswering, useLastHeard } from '../api/use-live.ts';
 import { useValues } from '../api/use-source.ts';
 import { useHasOriginalApi, useHost, useIsPast, useMemberNames } from '../app/lab-context.tsx';
 import { unreadOpenTopics, withWorstLevels, type UnreadTopic } from './firing.ts';
@@ -87,10 +87,7 @@ export function useFiring(): ClusterFiring {
   const isPast = useIsPast();
   const all = useMemberNames();
   const areApart = useHost((host) => host.members.some(({ clusterState }) => clusterState !== 'initialized'));
-  const members = useMemo(
-    () => (isPast || !isLive ? [] : heard),
-    [heard, isLive, isPast],
-  );
+  const members = useMemo(() => (isPast || !isLive ? [] : heard), [heard, isLive, isPast]);
   const lists = useValues(firingLists, members);
   return useMemo(() => {
     const read = [...lists.values()].flatMap(({ topics }) => [...(topics?.values() ?? [])]);
@@ -138,6 +135,9 @@ export function isUnchecked(
 export function useAlertViewCounts(): Readonly<Record<string, number | null>> {
   const { incidents, capable, topics } = useFiring();
   const [silences] = useValues(silenceLists, capable.slice(0, 1)).values();
+  // A tab has no room to say how old its count is.
+  if (useAnswering().length === 0) return { firing: null, silences: null };
+
   return {
     firing: topics.unread > 0 ? null : (incidents?.length ?? null),
     silences: silences?.silences.filter(({ status }) => status === 'active').length ?? null,

@@ -19,6 +19,7 @@ export type Screen =
   | 'data'
   | 'configuration'
   | 'scenarios'
+  | 'load'
   | 'differences'
   | 'settings'
   | 'troubleshooting';
@@ -144,6 +145,7 @@ export const freshSession: Session = {
     data: { isInspectorOpen: false, isDockOpen: false },
     configuration: { isInspectorOpen: true, isDockOpen: false },
     scenarios: { isInspectorOpen: false, isDockOpen: false },
+    load: { isInspectorOpen: false, isDockOpen: false },
     differences: { isInspectorOpen: false, isDockOpen: false },
     settings: { isInspectorOpen: false, isDockOpen: false },
     troubleshooting: { isInspectorOpen: false, isDockOpen: false },

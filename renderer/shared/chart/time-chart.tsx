@@ -62,6 +62,8 @@ export interface TimeChartProps {
   readonly lanes?: readonly ChartLane[];
   /** Whether the value axis must include 0, so that tiny changes in a steady value don't look large. */
   readonly hasZero?: boolean;
+  /** The value axis reaches at least this high, so that a count that stays 0 gets no fractions. */
+  readonly leastTop?: number;
   /** Formats the times on the axis. By default they are times of day. */
   readonly timeWords?: (ms: number) => string;
   readonly dots?: readonly ChartDot[];
@@ -95,7 +97,7 @@ export function TimeChart(props: TimeChartProps): ReactElement {
   const floor = height - axisHeight - lanes.length * laneHeight - 4;
 
   const drawn = lines.flatMap(({ curve, bound = [] }) => [...curve, ...bound].flatMap(([, value]) => value ?? []));
-  const marked = [...thresholds, ...dots].map(({ value }) => value);
+  const marked = [...thresholds, ...dots].map(({ value }) => value).concat(props.leastTop ?? []);
   const scale = valueScale([...drawn, ...marked, ...(props.hasZero === true ? [0] : [])], top, floor);
 
   const frame = {

@@ -94,7 +94,13 @@ export function NoMatches({ what, onClear }: { readonly what: string; readonly o
 }
 
 /** Stands in for a list that is empty only for lack of an answer. `emptyAt` is when it was last read, with no entry. */
-export function UnknownList({ what, emptyAt }: { readonly what: string; readonly emptyAt: number | null }): ReactElement {
+export function UnknownList({
+  what,
+  emptyAt,
+}: {
+  readonly what: string;
+  readonly emptyAt: number | null;
+}): ReactElement {
   const now = useWallNow(1000);
 
   return (

@@ -35,8 +35,14 @@ export function useSendTest(): (member: LabMember, entry: EntryName) => Promise<
 
     // One answer covers the alert and its OK. A second question could leave the incident open.
     let answer: ReturnType<typeof confirmation> | undefined;
-    const confirmOnce: typeof confirmation = (host, asked) => (answer ??= confirmation(host, all.length > 0 ? all : asked));
-    return sendTest(memberApi(bridge, () => feed.store.getState().host, confirmOnce), member, entry, topics);
+    const confirmOnce: typeof confirmation = (host, asked) =>
+      (answer ??= confirmation(host, all.length > 0 ? all : asked));
+    return sendTest(
+      memberApi(bridge, () => feed.store.getState().host, confirmOnce),
+      member,
+      entry,
+      topics,
+    );
   };
 }
 

@@ -31,7 +31,9 @@ export function HeartbeatLine({ alerts }: { readonly alerts: readonly Firing[] }
     <p className="flex min-h-8 shrink-0 items-center gap-2 border-b border-line-1 pr-4 pl-5 text-xs text-ink-2">
       <Icon of={HeartPulse} size={14} className="shrink-0" />
       <span className="min-w-0 flex-1">
-        {isLost ? `It is unknown whether the heartbeat goes on. The last reading had ${count}.` : `${count}. Heartbeats are not incidents.`}
+        {isLost
+          ? `It is unknown whether the heartbeat goes on. The last reading had ${count}.`
+          : `${count}. Heartbeats are not incidents.`}
       </span>
       <LinkButton onClick={() => openTask(heartbeatTask)}>Open the rule</LinkButton>
     </p>

@@ -127,7 +127,9 @@ test('only the INFO alerts of the task heartbeat are folded, and one that has st
   const beat = { task: 'heartbeat', topic: 'heartbeat', level: 'INFO' };
   const others = [anAlert('warned', { ...beat, level: 'WARNING' }), anAlert('other', { ...beat, task: 'pulse' })];
   let stale = false;
-  host.options.api['GET /alerts/firing'] = () => ({ alerts: [anAlert('a', beat), anAlert('b', { ...beat, stale }), ...others] });
+  host.options.api['GET /alerts/firing'] = () => ({
+    alerts: [anAlert('a', beat), anAlert('b', { ...beat, stale }), ...others],
+  });
   await pass(3_000);
   expect(screen.getByText(/^2 heartbeats\./)).toBeTruthy();
   expect(screen.getByRole('tab', { name: 'Firing 2' })).toBeTruthy();

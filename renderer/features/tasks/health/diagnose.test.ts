@@ -32,7 +32,7 @@ test('shows a trouble whose cause is newer than the app', () => {
 
 test('does not call a task well without a judgement, or while its only servers are away', () => {
   expect(said([])[0]).toMatch(/^unknown: /);
-  expect(said([], {}, { away: ['a', 'b'] })).toEqual(['other: it runs only on a and b, which are not responding.']);
+  expect(said([], {}, { away: ['a', 'b'] })).toEqual(['nowhere: it runs only on a and b, which are not responding.']);
   expect(said([], { status: 'disabled' })).toEqual(['disabled: Disabled.']);
 });
 

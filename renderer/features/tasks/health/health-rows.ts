@@ -26,6 +26,8 @@ export interface HealthRow extends TaskRow {
   readonly stoppedOn: readonly string[];
   /** These are the highest of all members, or null if they are unknown. */
   readonly pointsPerSecond: number | null;
+  /** Its share of one core. */
+  readonly cost: number | null;
   readonly errors: number | null;
   readonly worstNode: string | null;
   /** Its open alerts. Null if they are unknown, which on an original includes that none is known to be its own. */
@@ -44,6 +46,8 @@ interface Readings {
   readonly findings: ReadonlyMap<string, Findings>;
   /** The open alerts. Null until they have been read. */
   readonly alerts: readonly Firing[] | null;
+  /** By the task's ID. */
+  readonly costs: ReadonlyMap<string, number>;
   /** Whether the members say which task has raised an alert. */
   readonly namesTasks: boolean;
   /** The `host:port` of each member's API. */
@@ -87,6 +91,7 @@ export function healthRows(rows: readonly TaskRow[], readings: Readings, now: nu
     return {
       ...row,
       ...highestCounters(model, readings.figures),
+      cost: readings.costs.get(id) ?? null,
       key: id,
       facts,
       diagnoses,

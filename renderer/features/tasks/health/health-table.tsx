@@ -1,5 +1,5 @@
 /** The list of all tasks and templates. A row opens its page. */
-import { ChevronDown, ChevronRight } from 'lucide-react';
+import { ArrowDown, ChevronDown, ChevronRight, ChevronsUpDown } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { openTask, session } from '../../../shared/app/session.ts';
@@ -22,8 +22,8 @@ interface HealthTableProps {
   readonly view: ListView;
 }
 
-const wideColumns = 'minmax(0,186fr) minmax(0,256fr) minmax(0,281fr) minmax(0,204fr) 60px';
-const slimColumns = 'minmax(0,3fr) minmax(0,4fr) minmax(0,3fr)';
+const wideColumns = 'minmax(0,186fr) minmax(0,256fr) minmax(0,281fr) minmax(0,204fr) 60px 56px';
+const slimColumns = 'minmax(0,3fr) minmax(0,4fr) minmax(0,3fr) 56px';
 
 export function HealthTable({ tasks, templates, view }: HealthTableProps): ReactElement {
   const { isSlim } = useFrame();
@@ -93,6 +93,7 @@ export function HealthTable({ tasks, templates, view }: HealthTableProps): React
             {!isSlim && <HeadCell>Watches</HeadCell>}
             <HeadCell>Sends to</HeadCell>
             {!isSlim && <HeadCell className="text-right">{showsErrors ? 'Errors' : 'Points/s'}</HeadCell>}
+            <CostHead view={view} />
           </>
         }
         rows={rows}
@@ -130,6 +131,24 @@ export function HealthTable({ tasks, templates, view }: HealthTableProps): React
         </div>
       )}
     </div>
+  );
+}
+
+function CostHead({ view }: { readonly view: ListView }): ReactElement {
+  const isSorted = view.order === 'Cost';
+
+  return (
+    <HeadCell className="text-right">
+      <button
+        type="button"
+        aria-pressed={isSorted}
+        title="Sort by the share of one core that a task uses"
+        onClick={() => view.change({ order: isSorted ? noTaskFilter.order : 'Cost' })}
+        className="inline-flex h-6 items-center gap-0.5 hover:text-ink-1 aria-pressed:text-ink-1"
+      >
+        Cost <Icon of={isSorted ? ArrowDown : ChevronsUpDown} size={12} />
+      </button>
+    </HeadCell>
   );
 }
 

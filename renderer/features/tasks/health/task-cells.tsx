@@ -4,6 +4,7 @@ import { memo, useMemo, type ReactElement, type ReactNode } from 'react';
 import { hasVars } from '../../../../electron/contract/kapacitor-command.ts';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { countLevels } from '../../../shared/alerts/firing.ts';
+import { costText } from '../../../shared/api/task-costs.ts';
 import { useDrafts } from '../../../shared/app/drafts.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { templateKey } from '../../../shared/app/session.ts';
@@ -71,6 +72,7 @@ export const TaskCells = memo(function TaskCells({
       {!isSlim && (
         <Cell className="num text-right text-xs text-ink-2">{showsErrors ? errorsText(row) : rateText(row)}</Cell>
       )}
+      <Cell className="num text-right text-xs text-ink-2">{costText(row.cost)}</Cell>
       {hasProblem && <ProblemLine task={row.id} diagnosis={diagnosis} alerts={alerts} />}
     </>
   );

@@ -26,6 +26,7 @@ export const taskOrders: Readonly<Record<string, (a: HealthRow, b: HealthRow) =>
   Severity: (a, b) => urgency(a) - urgency(b) || worstLevel(b) - worstLevel(a),
   Name: () => 0,
   Errors: (a, b) => (b.errors ?? -1) - (a.errors ?? -1),
+  Cost: (a, b) => (b.cost ?? -1) - (a.cost ?? -1),
   'Points/s': (a, b) => (b.pointsPerSecond ?? -1) - (a.pointsPerSecond ?? -1),
 };
 
@@ -67,7 +68,9 @@ export function listRows(
     (source === '' || origin === source) &&
     [id, facts.name, ...facts.topics, ...facts.measurements].some(hasText);
 
-  const bySection = grouped(tasks.filter(fits).sort(taskOrders[order]), sectionFor);
+  // The costliest task must come first, whatever its state.
+  const isByCost = order === 'Cost';
+  const bySection = grouped(tasks.filter(fits).sort(taskOrders[order]), isByCost ? () => 'Running' : sectionFor);
 
   const rowsIn = (section: Section): readonly ListRow[] =>
     section === 'Templates'
@@ -76,7 +79,7 @@ export function listRows(
           .map((template) => ({ kind: 'template', key: templateKey(template.id), template }))
       : (bySection.get(section) ?? []).map((task) => ({ kind: 'task', key: task.id, task }));
 
-  if (tasks.length < headingsFrom) return { rows: sections.flatMap(rowsIn), parked: [] };
+  if (tasks.length < headingsFrom || isByCost) return { rows: sections.flatMap(rowsIn), parked: [] };
 
   const rows: ListRow[] = [];
   const parked: SectionHeading[] = [];

@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { firingLists, useFiring } from '../../../shared/alerts/use-firing.ts';
 import { catalogs as catalogLists, useCatalogs } from '../../../shared/api/catalog.ts';
+import { useTaskCosts } from '../../../shared/api/task-costs.ts';
 import { taskFigures } from '../../../shared/api/task-figures.ts';
 import { useLastHeard } from '../../../shared/api/use-live.ts';
 import { useLives, useValues } from '../../../shared/api/use-source.ts';
@@ -69,6 +70,7 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
 
   // A lost member's last counters would pass for the current ones.
   const figures = useValues(taskFigures, heard);
+  const costs = useTaskCosts().shares;
   const loaded = useValues(loadedDefinitions, members);
   const { incidents: alerts, capable: membersWithAlertApi } = useFiring();
   const addresses = useAddresses();
@@ -86,6 +88,7 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
     const readings = {
       catalogs,
       figures,
+      costs,
       loaded,
       findings,
       alerts,
@@ -103,6 +106,7 @@ function useRows(members: readonly string[]): readonly HealthRow[] | null {
     away,
     areOriginals,
     catalogs,
+    costs,
     figures,
     findings,
     loaded,

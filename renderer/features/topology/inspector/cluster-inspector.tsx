@@ -1,9 +1,8 @@
 /** The inspector for the cluster as a whole, which is shown while nothing is selected on the map. */
 import { Unlink } from 'lucide-react';
-import { useState, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import { useAreOriginals, useHost, useIsLab, useLacks } from '../../../shared/app/lab-context.tsx';
 import { InspectorHead, Section } from '../../../shared/screen-parts/inspector-parts.tsx';
-import { RatesChart } from '../../../shared/screen-parts/rates-chart.tsx';
 import { redundancyInEffect, settingsNote } from '../../../state/selectors/owner-settings.ts';
 import { clusterSides, partedText, separateClusters } from '../../../state/selectors/sides.ts';
 import { goDuration } from '../../../state/selectors/words.ts';
@@ -105,23 +104,11 @@ function ConnectionSections(): ReactElement {
   return (
     <>
       {areOriginals ? <OriginalSections /> : <MembersSection />}
-      <Rates />
       <FoldedDetails title="Gossip and owners" hasGossip={!areOriginals}>
         {!lacksMemberList && <BeliefSection />}
         {!areOriginals && <TopicSection />}
       </FoldedDetails>
     </>
-  );
-}
-
-/** The chart asks the members for their figures, so it runs only while it is open. */
-function Rates(): ReactElement {
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <details onToggle={(event) => setOpen(event.currentTarget.open)} className="border-b border-line-1">
-      <summary className="cursor-pointer px-4 py-2.5 text-xs font-medium text-ink-3">Points per second</summary>
-      {isOpen && <RatesChart />}
-    </details>
   );
 }
 
