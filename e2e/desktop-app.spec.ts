@@ -119,7 +119,7 @@ test('the window appears on Wayland', async ({ home }) => {
 });
 
 test('a link opens what it names, in the running app too, and changes nothing', async ({ start, home }) => {
-  const { page, errors, environment } = await start(['kapacitor-lab://open/nobody?screen=tasks']);
+  const { page, main, errors, environment } = await start(['kapacitor-lab://open/nobody?screen=tasks']);
   await expect(page.getByText('There is no lab or connection named nobody here.')).toBeVisible();
   await new FirstStart(page).startLab();
   const name = basename(labFolder(home));
@@ -131,6 +131,7 @@ test('a link opens what it names, in the running app too, and changes nothing', 
   await expect(page.getByRole('main', { name: /, past$/ })).toBeVisible();
   await open(`kapacitor-lab://stop/${name}`);
   await expect.poll(() => errors).toEqual([expect.stringContaining('This link cannot be opened')]);
+  expect(await main.evaluate(({ app }) => app.isReady()), 'the open message blocks nothing').toBe(true);
   expect(await runningMembers(home)).toHaveLength(3);
 });
 
@@ -177,7 +178,10 @@ test('the command lines can be put on the PATH and taken away again', async ({ s
   const app = await start();
   const messages = await app.main.evaluateHandle(({ dialog }) => {
     const all: unknown[] = [];
-    dialog.showMessageBox = async (box: unknown) => (all.push(box), { response: 0, checkboxChecked: false });
+    dialog.showMessageBox = async (_window: unknown, box: unknown) => (
+      all.push(box),
+      { response: 0, checkboxChecked: false }
+    );
     return all;
   });
   await chooseInMenu(app, 'File', 'Preferences', 'Add Command-Line Tools to PATH');

@@ -5,7 +5,8 @@
 import { EventEmitter, once } from 'node:events';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { app, dialog, Menu, powerMonitor } from 'electron';
+import { app, BrowserWindow, Menu, powerMonitor } from 'electron';
+import { errorText } from '../member/base/errors/error-text.ts';
 import { linkAsked } from './contract/app-link.ts';
 import { filmAsked } from './host/film-file.ts';
 import type { PageHost } from './host/page-host.ts';
@@ -15,6 +16,7 @@ import { registerAppScheme, servePage } from './window/app-scheme.ts';
 import { DesktopSettings } from './window/desktop-settings.ts';
 import type { Desktop } from './window/desktop.ts';
 import { openMainWindow, stopSpellChecker } from './window/main-window.ts';
+import { showMessage } from './window/message-box.ts';
 import { servePageRequests } from './window/page-services.ts';
 import { withMacPackages } from './window/search-path.ts';
 import { systemSecrets } from './window/system-secrets.ts';
@@ -35,7 +37,6 @@ async function start(): Promise<void> {
   const launch = new EventEmitter();
   servePage(programs.renderer, once(launch, 'listening'));
   const film = filmAsked(process.argv);
-  if (!film.ok) dialog.showErrorBox('The saved film cannot be opened', film.error);
   const settings = await DesktopSettings.open(join(labHome(), 'desktop.json'), onTrouble);
   const preload = join(dirname(here), 'preload.cjs');
   const window = openMainWindow(preload, settings.value.placement);
@@ -51,11 +52,7 @@ async function start(): Promise<void> {
     onTrouble,
     film: film.ok ? film.value : null,
   });
-  if (!opened.ok) {
-    dialog.showErrorBox('Kapacitor Lab cannot start', opened.error);
-    app.exit(1);
-    return;
-  }
+  if (!opened.ok) return giveUp(opened.error);
   if (window.isDestroyed()) return end();
 
   const host = opened.value;
@@ -69,6 +66,27 @@ async function start(): Promise<void> {
   if (process.platform === 'darwin') powerMonitor.on('shutdown', end);
   powerMonitor.on('suspend', () => host.suspend());
   if (earlyLink !== null) show(earlyLink);
+  if (!film.ok) tellError('The saved film cannot be opened', film.error);
+}
+
+async function giveUp(detail: string): Promise<void> {
+  process.stderr.write(`Kapacitor Lab cannot start: ${detail}\n`);
+  const window = BrowserWindow.getAllWindows()[0] ?? new BrowserWindow();
+  await showMessage(window, { type: 'error', message: 'Kapacitor Lab cannot start', detail });
+  app.exit(1);
+}
+
+const toldErrors = new Set<string>();
+
+/** Without a listener, Electron shows its own error box, which blocks. An error that repeats is shown once. */
+function onUncaught(error: Error): void {
+  process.stderr.write(`${error.stack ?? errorText(error)}\n`);
+  if (!toldErrors.has(errorText(error))) tellError('Something failed in Kapacitor Lab', errorText(error));
+  toldErrors.add(errorText(error));
+}
+
+function tellError(message: string, detail: string): void {
+  running?.desktop.tell({ type: 'error', message, detail });
 }
 
 /** Brings the window to the front, and opens the link if there is one. */
@@ -91,6 +109,7 @@ async function close(): Promise<void> {
   app.exit(0);
 }
 
+process.on('uncaughtException', onUncaught);
 registerAppScheme();
 // Spares building Electron's default menu, which would show until the app has its own.
 Menu.setApplicationMenu(null);
@@ -105,7 +124,7 @@ if (app.requestSingleInstanceLock()) {
   }
   app.on('second-instance', (_event, words, folder) => {
     const film = filmAsked(words, { INIT_CWD: folder });
-    if (!film.ok) dialog.showErrorBox('The saved film cannot be opened', film.error);
+    if (!film.ok) tellError('The saved film cannot be opened', film.error);
     else if (film.value !== null) running?.host.showFilm(film.value);
     show(linkAsked(words));
   });
@@ -121,7 +140,10 @@ if (app.requestSingleInstanceLock()) {
     else if (!isClosing) running.desktop.quit();
   });
   app.on('activate', () => show(null));
-  void app.whenReady().then(start);
+  void app
+    .whenReady()
+    .then(start)
+    .catch((error: unknown) => giveUp(errorText(error)));
 } else {
   app.exit(0);
 }

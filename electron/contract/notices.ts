@@ -71,6 +71,8 @@ export const stateNotice = z.discriminatedUnion('kind', [
 export const terminalNotice = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('data'), data: z.string() }),
   z.object({ kind: z.literal('exit'), code: z.number() }),
+  /** The shell runs in Windows' ConPTY, whose way to wrap and redraw lines depends on the build. */
+  z.object({ kind: z.literal('windows'), build: z.number() }),
   /** A command waits to change a production cluster. The page answers with `connection.confirm`. */
   z.object({ kind: z.literal('question'), question: z.string(), members: z.array(z.string()), command: z.string() }),
 ]);

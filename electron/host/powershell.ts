@@ -1,5 +1,5 @@
 /** The terminals' shell on Windows. The commands that the window offers to copy are quoted for it (shell-word.ts). */
-import { existsSync } from 'node:fs';
+import { lstatSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { terminalCompletion } from '../../member/base/commands/completion.ts';
 
@@ -33,7 +33,17 @@ export function powerShell(searchPath: string): { file: string; words: string[] 
     .split(delimiter)
     .filter((folder) => folder !== '')
     .map((folder) => join(folder, 'pwsh.exe'))
-    .find((file) => existsSync(file));
+    .find(isListed);
   // Skips the user's own profile: it would change the prompt and the PATH.
   return { file: installed ?? 'powershell.exe', words: ['-NoLogo', '-NoProfile', '-NoExit', '-Command', startup] };
+}
+
+/** The Store installs `pwsh.exe` as an app execution alias. That is a link which Node can't follow. */
+function isListed(file: string): boolean {
+  try {
+    return !lstatSync(file).isDirectory();
+  } catch {
+    // The search path may name folders that are missing or closed to the user.
+    return false;
+  }
 }

@@ -4,8 +4,12 @@
  */
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type { Socket } from 'node:net';
+import { release } from 'node:os';
 import { delimiter } from 'node:path';
-import { type IPty, spawn } from '@lydell/node-pty';
+import type * as NodePty from '@lydell/node-pty';
+import { errorText } from '../../member/base/errors/error-text.ts';
 import { terminalCompletion } from '../../member/base/commands/completion.ts';
 import type { TerminalNotice } from '../contract/notices.ts';
 import { childEnvironment } from '../system/child-environment.ts';
@@ -35,7 +39,7 @@ const terminalLimit = 40;
 const hangUpLimitMs = 2_000;
 
 interface Terminal {
-  readonly pty: IPty;
+  readonly pty: NodePty.IPty;
   readonly listeners: Set<(notice: TerminalNotice) => void>;
   kept: string;
   exitCode: number | null;
@@ -48,13 +52,14 @@ export class Terminals {
     if (this.terminals.size >= terminalLimit)
       throw new HostFailure('refused', `at most ${terminalLimit} terminals can be open`);
     const { file, words, environment } = shellFor(request);
-    const pty = spawn(file, words, {
+    const pty = loadPty().spawn(file, words, {
       name: 'xterm-256color',
       cols: request.columns,
       rows: request.rows,
       cwd: request.folder,
       env: environment,
     });
+    ignoreLateKeys(pty);
     const id = randomUUID();
     const kept = request.greeting === undefined ? '' : `${request.greeting}\r\n`;
     const terminal: Terminal = { pty, listeners: new Set(), kept, exitCode: null };
@@ -96,6 +101,7 @@ export class Terminals {
       listener({ kind: 'exit', code: 0 });
       return () => undefined;
     }
+    if (process.platform === 'win32') listener({ kind: 'windows', build: Number(release().split('.')[2]) });
     if (terminal.kept !== '') listener({ kind: 'data', data: terminal.kept });
     if (terminal.exitCode !== null) listener({ kind: 'exit', code: terminal.exitCode });
     terminal.listeners.add(listener);
@@ -115,6 +121,29 @@ export class Terminals {
     if (terminal === undefined) throw new HostFailure('not-found', 'this terminal is closed');
     return terminal;
   }
+}
+
+/** The native module is loaded for the first terminal, so that all else works on a computer that it doesn't fit. */
+function loadPty(): typeof NodePty {
+  try {
+    return createRequire(import.meta.url)('@lydell/node-pty') as typeof NodePty;
+  } catch (error) {
+    const [cause] = errorText(error).split('\n');
+    throw new HostFailure(
+      'refused',
+      `The terminals' native module did not load on ${process.platform}-${process.arch}: ${cause} ` +
+        'Install the app again, with a Node that is built for this processor. Everything else works without it.',
+    );
+  }
+}
+
+/**
+ * On Windows, node-pty reports a shell's exit a second late, and doesn't listen for errors of its input pipe. A key in
+ * that second has nowhere to go, and the exit follows.
+ */
+function ignoreLateKeys(pty: NodePty.IPty): void {
+  const agent = Reflect.get(pty, '_agent') as { readonly inSocket: Socket } | undefined;
+  agent?.inSocket.on('error', () => undefined);
 }
 
 /**

@@ -104,6 +104,8 @@ function runInstaller(
     // Use the temporary copy of the package as the installer's temp folder, so that a partial download is deleted along
     // with that copy.
     env: {
+      // Under Rosetta, the installer would choose arm64, although npm has installed the native modules for x64.
+      npm_config_arch: process.arch,
       ...process.env,
       ...network,
       TMPDIR: folder,

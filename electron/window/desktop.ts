@@ -2,7 +2,7 @@
  * The desktop-only features around the page: the window, the menu, links, notifications, and the tray icon for labs
  * that run without a window.
  */
-import { type BrowserWindow, dialog, Menu, nativeTheme } from 'electron';
+import { type BrowserWindow, dialog, Menu, nativeTheme, powerSaveBlocker } from 'electron';
 import { join } from 'node:path';
 import { errorText } from '../../member/base/errors/error-text.ts';
 import { readAppLink, type Place } from '../contract/app-link.ts';
@@ -21,6 +21,7 @@ import { followVerdicts } from './lab-verdicts.ts';
 import { leaveQuestion, stopQuestion, type Question } from './leave-question.ts';
 import { openMainWindow, placementOf } from './main-window.ts';
 import { menuTemplate } from './menu-template.ts';
+import { showMessage, type Message } from './message-box.ts';
 import { Notifier } from './notifier.ts';
 import { TrayIcon } from './tray-icon.ts';
 
@@ -46,12 +47,13 @@ export class Desktop {
   private readonly tray: TrayIcon;
   private readonly links: ReturnType<typeof hostLinks>;
   private readonly launchers: ReturnType<typeof launchersFor>;
-  private readonly notifier = new Notifier((message, detail) => this.warn(message, detail));
+  private readonly notifier = new Notifier((message, detail) => this.tell({ type: 'warning', message, detail }));
   private window: BrowserWindow | null = null;
   private actions: readonly DesktopAction[] = [];
   private hasCommandLines = false;
   private stopTray = (): void => undefined;
   private isAsking = false;
+  private napBlocker: number | null = null;
 
   constructor(options: DesktopOptions) {
     const { host, programs } = options;
@@ -99,8 +101,7 @@ export class Desktop {
   openLink(text: string): void {
     const place = readAppLink(text);
     if (place.ok) return this.open(place.value);
-    this.show();
-    dialog.showErrorBox('This link cannot be opened', place.error);
+    this.tell({ type: 'error', message: 'This link cannot be opened', detail: place.error });
   }
 
   /** Called when the last window has been closed. */
@@ -165,13 +166,24 @@ export class Desktop {
 
   /** If no window is open, the app quits when its last lab stops. */
   private followLabs(): void {
+    this.preventNap();
     if (this.window === null) this.closed();
   }
 
-  /** The message belongs to the window, because on macOS a message without a window would block the running labs. */
-  private warn(message: string, detail: string): void {
+  /** macOS slows a hidden app's timers. The lab's data would then come late, and a deadman would page. */
+  private preventNap(): void {
+    if (process.platform === 'darwin' && this.options.host.runningLabs.length > 0)
+      this.napBlocker ??= powerSaveBlocker.start('prevent-app-suspension');
+    else if (this.napBlocker !== null) {
+      powerSaveBlocker.stop(this.napBlocker);
+      this.napBlocker = null;
+    }
+  }
+
+  /** Opens the window if there is none, because a message must belong to one. */
+  tell(message: Message): void {
     this.show();
-    if (this.window !== null) void dialog.showMessageBox(this.window, { type: 'warning', message, detail });
+    if (this.window !== null) void showMessage(this.window, message);
   }
 
   private showMenu(actions = this.actions): void {
@@ -213,9 +225,9 @@ export class Desktop {
   private async changeCommands(change: typeof installCommands | typeof removeCommands): Promise<void> {
     try {
       const message = await change(commandFolder(), this.launchers);
-      if (message !== undefined) await dialog.showMessageBox({ message });
+      if (message !== undefined) this.tell({ type: 'info', message });
     } catch (error) {
-      dialog.showErrorBox('The command-line tools were not changed', errorText(error));
+      this.tell({ type: 'error', message: 'The command-line tools were not changed', detail: errorText(error) });
     }
     await this.lookForCommands();
   }

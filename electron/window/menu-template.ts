@@ -128,7 +128,7 @@ const editMenu = grouped(
   [{ role: 'selectAll' }],
 );
 
-function viewMenu({ actions }: MenuFacts, action: Action): Entry[] {
+function viewMenu({ actions, isMac }: MenuFacts, action: Action): Entry[] {
   const theme = (id: string, label: string): Entry => ({
     ...action(id, label),
     type: 'radio',
@@ -137,7 +137,8 @@ function viewMenu({ actions }: MenuFacts, action: Action): Entry[] {
   const themes = [theme('theme.system', 'System'), theme('theme.light', 'Light'), theme('theme.dark', 'Dark')];
   return grouped(
     [action('palette', 'Command Palette…', 'Ctrl K')],
-    [action('present', 'Present', 'F11')],
+    // On macOS, F11 shows the desktop.
+    [action('present', 'Present', isMac ? 'Ctrl Shift E' : 'F11')],
     [action('dock', 'Toggle Dock', 'Ctrl J'), action('inspector', 'Toggle Inspector', 'Ctrl I')],
     [
       action('dock.timeline', 'Timeline'),

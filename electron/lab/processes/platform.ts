@@ -23,6 +23,9 @@ export function stop(target: Target): void {
   else target.process.kill('SIGTERM');
 }
 
+/** Windows has no signal for it, so there a process must freeze itself. */
+export const canFreeze = (target: Target): boolean => !isWindows || target.hasChannel;
+
 export function freeze(target: Target): void {
   if (isWindows) send(target, { kind: 'freeze' });
   else target.process.kill('SIGSTOP');

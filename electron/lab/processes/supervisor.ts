@@ -152,6 +152,9 @@ export class Supervisor {
     const live = this.findInState(name, ['running']);
     if (!live.ok) return live;
 
+    if (!platform.canFreeze(live.value.target))
+      return err(`on Windows, only the bundled member can be frozen; crash or stop ${name} instead`);
+
     platform.freeze(live.value.target);
     this.change(live.value.entry, { state: 'frozen', byFault: true, reason: null });
     return ok(undefined);

@@ -127,6 +127,8 @@ export class TerminalSession {
     this.become({ kind: 'open' });
     this.stop = this.bridge.subscribe('terminal', id, (notice) => {
       if (notice.kind === 'data') this.terminal.write(notice.data);
+      else if (notice.kind === 'windows')
+        this.terminal.options.windowsPty = { backend: 'conpty', buildNumber: notice.build };
       else if (notice.kind === 'question') this.onQuestion(notice);
       else {
         this.id = null;

@@ -2,6 +2,7 @@
 import '@xterm/xterm/css/xterm.css';
 import { Keyboard, LayoutPanelLeft, Square, SquareTerminal } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, type ReactElement } from 'react';
+import { flushSync } from 'react-dom';
 import { useMemberNames } from '../../shared/app/lab-context.tsx';
 import { session, useSession } from '../../shared/app/session.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
@@ -157,6 +158,15 @@ function MemberTabs({
   readonly front: string | null;
 }): ReactElement {
   const terminals = useTerminals();
+  const show = (member: string): void => {
+    // A shell can take the focus only once it is on the page.
+    flushSync(() => {
+      terminals.ensureShell(member);
+      terminals.set({ active: member });
+    });
+    terminals.store.getState().shells[member]?.[0]?.terminal.focus();
+  };
+
   return (
     <div
       role="tablist"
@@ -169,7 +179,7 @@ function MemberTabs({
           type="button"
           role="tab"
           aria-selected={member === front}
-          onClick={() => terminals.set({ active: member })}
+          onClick={() => show(member)}
           className={classes(
             'h-6 rounded-sm px-2 text-xs',
             member === front ? 'bg-press text-ink-1' : 'text-ink-2 hover:bg-hover',

@@ -67,7 +67,7 @@ export function HandlerTableRow({ line, isChosen, isDeliveryKnown, onOpen, onDel
           aria-current={isChosen || undefined}
           tabIndex={isChosen ? 0 : -1}
           onClick={onOpen}
-          onKeyDown={({ key }) => key === 'Delete' && canEdit && onDelete()}
+          onKeyDown={({ key }) => (key === 'Delete' || key === 'Backspace') && canEdit && onDelete()}
           className="absolute inset-0 scroll-mt-10 rounded-md -outline-offset-2"
         />
         <Icon of={handlerIcon(handler.kind)} size={14} className="mt-[3px]" />

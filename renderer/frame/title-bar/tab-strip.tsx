@@ -91,7 +91,7 @@ function LabTab({ tab, isActive }: { readonly tab: ClusterTab; readonly isActive
       ref={button}
       aria-selected={isActive}
       onClick={onClick}
-      onKeyDown={({ key }) => key === 'Delete' && tabs.close(tab.name)}
+      onKeyDown={({ key }) => (key === 'Delete' || key === 'Backspace') && tabs.close(tab.name)}
       onAuxClick={(event) => event.button === middleButton && tabs.close(tab.name)}
       className={tabClasses(isActive)}
     >

@@ -3,9 +3,18 @@ import type { KeyboardEvent } from 'react';
 /** The keyboard shortcuts, as shown in the shortcut table and in hints. */
 export const isMac = typeof navigator !== 'undefined' && /mac/i.test(navigator.userAgent);
 
+/** The shortcuts for which ⌘ in place of Ctrl is wrong, because macOS takes those keys or has its own. */
+const macKeys = new Map([
+  ['Ctrl Tab', '⌃ Tab'],
+  ['Ctrl Space', '⌥ I'],
+  ['Ctrl Shift C', '⌘ C'],
+  ['Ctrl Shift V', '⌘ V'],
+  ['Del', '⌫'],
+]);
+
 /** Formats a shortcut such as `Ctrl Z` for the current operating system. */
-export function keyText(keys: string): string {
-  return isMac ? keys.replaceAll('Ctrl', '⌘').replaceAll('Alt', '⌥') : keys;
+export function keyText(keys: string, onMac = isMac): string {
+  return onMac ? (macKeys.get(keys) ?? keys.replaceAll('Ctrl', '⌘').replaceAll('Alt', '⌥')) : keys;
 }
 
 /** Whether the system's key for shortcuts is down. On a Mac that is only ⌘, because text fields need Ctrl there. */
@@ -119,7 +128,7 @@ export const keyGroups: readonly KeyGroup[] = [
   {
     title: 'Presenting',
     lines: [
-      { keys: ['F11', 'Ctrl Shift E'], does: 'start or stop' },
+      { keys: isMac ? ['Ctrl Shift E'] : ['F11', 'Ctrl Shift E'], does: 'start or stop' },
       { keys: ['Right', 'Left'], does: 'next or previous step' },
     ],
   },

@@ -99,7 +99,7 @@ class WarningWidget extends WidgetType {
       const button = Object.assign(document.createElement('button'), {
         type: 'button',
         textContent: name,
-        title: 'Ctrl .',
+        title: /mac/i.test(navigator.userAgent) ? '⌘ .' : 'Ctrl .',
       });
       button.addEventListener('click', () => apply(view, from, to));
       box.append(button);

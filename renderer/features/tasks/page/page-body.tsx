@@ -1,4 +1,5 @@
 /** A task's form or script, with the view of what it sees beside it. */
+import { keyText } from '../../../shared/app/keys.ts';
 import { useDeferredValue, useMemo, type ReactElement } from 'react';
 import type { RuleView } from '../../../../member/base/rules/rule-view.ts';
 import { versionOf } from '../../../shared/rule-view/use-view.ts';
@@ -183,7 +184,7 @@ function ScriptPane({ draft, name, pane, counters, nodes, isHidden, onEdit }: Sc
         placeholder={
           draft.saved?.script === ''
             ? 'Your login may not read scripts.'
-            : 'Start with “stream” or “batch”. Press Ctrl Space for suggestions.'
+            : `Start with “stream” or “batch”. Press ${keyText('Ctrl Space')} for suggestions.`
         }
         className="flex-1 bg-sunken"
       />
