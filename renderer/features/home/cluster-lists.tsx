@@ -20,7 +20,7 @@ export function LabList({ labs }: { readonly labs: readonly ClusterSummary[] }):
   return (
     <>
       <List title="Other labs">
-        {labs.map(({ name, members, status, dir }) => (
+        {labs.map(({ name, members, status, dir, usedAt }) => (
           <Row
             key={name}
             name={name}
@@ -44,13 +44,19 @@ export function LabList({ labs }: { readonly labs: readonly ClusterSummary[] }):
               ],
             ]}
           >
-            {status === 'planned' ? 'new' : status === 'failed' ? 'did not start' : status}
+            {statusWord({ status, usedAt })}
           </Row>
         ))}
       </List>
       {asked !== null && <LabQuestion {...asked} onClose={() => setAsked(null)} />}
     </>
   );
+}
+
+/** A lab is also `planned` while its tab is open before its next start. */
+function statusWord({ status, usedAt }: Pick<ClusterSummary, 'status' | 'usedAt'>): string {
+  if (status === 'planned') return usedAt === null ? 'new' : 'stopped';
+  return status === 'failed' ? 'did not start' : status;
 }
 
 export function ConnectionList({ connections }: { readonly connections: readonly ConnectionSettings[] }): ReactElement {

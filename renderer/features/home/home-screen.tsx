@@ -51,8 +51,8 @@ export function HomeScreen(): ReactElement {
         <div className="flex flex-col gap-8">
           <StartLab key={lab?.name} lab={lab} isFront={lab?.name === front} />
           <OtherStarts />
-          <LabList labs={labs.filter((other) => other !== lab)} />
           <ConnectionList connections={connections} />
+          <LabList labs={labs.filter((other) => other !== lab)} />
         </div>
         <CourseList />
       </div>

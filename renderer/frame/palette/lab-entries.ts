@@ -60,10 +60,19 @@ export function labEntries(sources: PaletteSources): readonly PaletteEntry[] {
 }
 
 function healEntries({ host: { faults }, actions }: PaletteSources): readonly PaletteEntry[] {
-  if (faults.length === 0) return [];
+  // Healing one fault can be undone too, so this is offered even if no fault is left.
+  const undo: PaletteEntry = {
+    id: 'undo',
+    group: 'Lab',
+    icon: Undo2,
+    title: 'Undo last fault',
+    keys: 'Ctrl Z',
+    run: () => void actions.undo(),
+  };
+  if (faults.length === 0) return [undo];
 
   return [
-    { id: 'undo', group: 'Lab', icon: Undo2, title: 'Undo last fault', keys: 'Ctrl Z', run: () => void actions.undo() },
+    undo,
     {
       id: 'heal',
       group: 'Lab',

@@ -12,3 +12,13 @@ test.each([
 ])('the search for "%s"', (query, titles) => {
   expect(matchEntries(entries, query).map(({ title }) => title)).toEqual(titles);
 });
+
+test.each([
+  ['mute', 'Silences'],
+  ['snoo', 'Silences'],
+  ['kill 2', 'Crash kapacitor-2'],
+  ['revert', 'Undo last fault'],
+])('the everyday word "%s" finds %s', (query, title) => {
+  const all = [...entries, { title: 'Silences' }, { title: 'Undo last fault' }];
+  expect(matchEntries(all, query).map((entry) => entry.title)).toEqual([title]);
+});

@@ -58,6 +58,15 @@ async function exportProject(bridge: LabBridge, dir: string, withTests: boolean)
 
 const close = (): void => useFolderDialog.setState({ purpose: null });
 
+/** A folder that doesn't exist yet, so that the files don't land among the user's others. */
+function newFolderIn({ dir, folders }: FolderListing, stem: string): string {
+  let name = stem;
+  for (let number = 2; folders.some((folder) => folder.name === name); number++) name = `${stem}-${number}`;
+
+  const separator = dir.startsWith('/') ? '/' : '\\';
+  return `${dir}${dir.endsWith(separator) ? '' : separator}${name}`;
+}
+
 function Chooser({ isExport }: { readonly isExport: boolean }): ReactElement {
   const { bridge } = useLab();
   const connection = useHost((host) => host.connection?.settings.name ?? null);
@@ -67,7 +76,9 @@ function Chooser({ isExport }: { readonly isExport: boolean }): ReactElement {
   const [isBusy, setBusy] = useState(false);
   const listing = useListing(typed);
   const project = useProject();
-  const dir = typed ?? listing?.dir ?? '';
+  const name = useHost((host) => host.lab.plan.name);
+  const proposed = listing === null || !isExport ? listing?.dir : newFolderIn(listing, `${connection ?? name}-rules`);
+  const dir = typed ?? proposed ?? '';
   const choose = (next: string): void => (setTyped(next), setError(null));
   const run = async (): Promise<void> => {
     setBusy(true);
@@ -80,7 +91,7 @@ function Chooser({ isExport }: { readonly isExport: boolean }): ReactElement {
   };
   const options = connection === null ? (isForOriginal ? ['--for', '1.5'] : []) : ['--from', connection];
   const found =
-    listing === null
+    listing === null || (isExport && typed === null)
       ? undefined
       : listing.files === 0
         ? 'This folder has no scripts yet.'

@@ -235,7 +235,8 @@ function fromAreas({ areas, inbox, card }: MapPlaces, owners: readonly Owner[]):
 export function signPlace(a: Point, b: Point, avoid: readonly (readonly [Point, Point])[]): Point {
   const at = (part: number): Point => ({ x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part });
   const isFree = (point: Point): boolean => avoid.every(([from, to]) => distance(point, from, to) > 26);
-  return at([0.5, 0.4, 0.6, 0.32, 0.68].find((part) => isFree(at(part))) ?? 0.5);
+  // A link across the circle runs along the owners' lines, and the topic's label would hide a sign in its middle.
+  return at([0.5, 0.4, 0.6, 0.32, 0.68, 0.26, 0.74].find((part) => isFree(at(part))) ?? 0.26);
 }
 
 /** Distance from a point to a segment. */

@@ -31,7 +31,11 @@ export function HealthyLinks({ model: { places } }: { readonly model: Pick<MapMo
 }
 
 /** Marks each faulty link with a bracket above the row, because a straight line would pass behind other members. */
-export function RowFaults({ model: { places, links } }: { readonly model: MapModel }): ReactElement | null {
+export function RowFaults({
+  model: { places, links },
+}: {
+  readonly model: Pick<MapModel, 'places' | 'links'>;
+}): ReactElement | null {
   if (places.kind !== 'row') return null;
 
   const faultyLinks = links.filter((link) => link.hasFault);

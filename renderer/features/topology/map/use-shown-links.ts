@@ -28,7 +28,8 @@ export function useShownLinks({ members, links, places }: MapModel, hovered: str
   // Only some layouts have room to draw the links. In a split cluster, links would overlap the areas drawn around the
   // groups of members. In the row layout, a link would pass behind the members between its two ends.
   const hasRoomForLinks = places.kind === 'triangle' || places.kind === 'column' || places.kind === 'circle';
-  if (!hasRoomForLinks) return { links: links.filter(isSelected), highlighted, isSelected };
+  if (!hasRoomForLinks)
+    return { links: links.filter((link) => isSelected(link) || needsFaultLine(link, places)), highlighted, isSelected };
   if (members.length <= 3) return { links, highlighted, isSelected };
 
   const isHovered = (link: LinkFacts): boolean => `link:${link.key}` === hovered;
@@ -36,6 +37,12 @@ export function useShownLinks({ members, links, places }: MapModel, hovered: str
     (link) => hasTrouble(link) || isSelected(link) || isHovered(link) || isProbedLinkOf(highlighted, link),
   );
   return { links: shownLinks, highlighted, isSelected };
+}
+
+/** Whether only a line can show the link's fault. A single row has brackets, and the areas of a split show their own cuts. */
+export function needsFaultLine({ a, b, hasFault }: LinkFacts, { kind, areas }: MapModel['places']): boolean {
+  if (!hasFault || kind === 'row') return false;
+  return kind !== 'blocks' || areas.some(({ side }) => side.includes(a) && side.includes(b));
 }
 
 function hasTrouble({ hasFault, there, back }: LinkFacts): boolean {
