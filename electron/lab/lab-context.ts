@@ -199,5 +199,14 @@ export function showFaults(context: LabContext): void {
     changes.push({ part: 'links', value: links });
     context.journal.write({ kind: 'links', links });
   }
-  context.store.change(...changes);
+  context.store.change(...changes, ...clockChanges(context));
+}
+
+/** Members compare their clocks only now and then. The lab has set them, so it knows at once when they agree again. */
+function clockChanges({ store, faults }: LabContext): readonly Change[] {
+  const { members } = store.state;
+  const aheadOf = ({ name }: LabMember): number => faults.memberFaults(name).clockAheadMs;
+  if (members.every((member) => aheadOf(member) === (member.labClockMs ?? 0))) return [];
+
+  return members.map((member) => ({ part: 'member', value: { ...member, labClockMs: aheadOf(member) } }));
 }

@@ -18,6 +18,7 @@ export interface Witness {
   readonly report: ShownReport | null;
   /** The members' names, by the addresses that its warnings use for them. */
   readonly namesByAddress?: LabMember['namesByAddress'];
+  readonly labClockMs?: LabMember['labClockMs'];
   /** The app's last survey of an original or an older member, even if it no longer answers. */
   readonly survey?: Survey | undefined;
 }
@@ -43,7 +44,8 @@ function toWitness(member: LabMember, members: HostState['members']): Witness {
   if (!answers) return { name, answers, isProtected, seenAt, clusterId, survey, views: [], report: null };
 
   const views = member.views.map((view) => ({ ...view, member: nameOf(members, view.member) }));
-  return { name, answers, seenAt, clusterId, survey, namesByAddress, views, report: report ?? null };
+  const { labClockMs } = member;
+  return { name, answers, seenAt, clusterId, survey, namesByAddress, labClockMs, views, report: report ?? null };
 }
 
 /** When any of these members has last answered. The verdict has no clock, and takes this for the present. */

@@ -51,14 +51,24 @@ export function isAboutUnwired(
 
 /** The problems that the answering members report themselves. */
 export function reportedProblems(answering: readonly Witness[]): readonly Problem[] {
-  const warnings = answering.flatMap((witness) =>
+  const reported = answering.flatMap((witness) =>
     witnessWarnings(witness).map((warning) => ({
       ...warning,
       summary: withMemberNames(warning, witness),
       member: witness.name,
     })),
   );
+  const warnings = reported.filter((warning) => !isMendedClock(warning, answering));
   return groupWarnings(warnings).map((group) => mergeWarnings(group, warnings, answering));
+}
+
+/** Whether the warning is about two clocks that the lab has set alike since the members last compared them. */
+function isMendedClock({ code, summary, member }: MemberWarning, answering: readonly Witness[]): boolean {
+  if (code !== 'clocks-differ' || answering.every(({ labClockMs }) => labClockMs === undefined)) return false;
+
+  const named = [member, ...summary.split(/[ ,.:;]/)];
+  const clocks = answering.filter(({ name }) => named.includes(name)).map(({ labClockMs = 0 }) => labClockMs);
+  return clocks.length > 1 && new Set(clocks).size === 1;
 }
 
 /** In these, an address is itself what is wrong, or may belong to a stranger. */

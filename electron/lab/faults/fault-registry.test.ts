@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { causeOf } from './duplicate-cause.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
-import { FaultRegistry } from './fault-registry.ts';
+import { undoneText, FaultRegistry } from './fault-registry.ts';
 import { anAlert } from '../../contract/testing/states.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
 import { linkCommands } from '../../contract/link-faults.ts';
@@ -130,4 +130,21 @@ describe('the cause of a second delivery', () => {
     const faults = [fault('freeze', 'b', 10_000), fault('inbox-down', 'b'), fault('freeze', 'c')];
     expect(faults.map((spans) => causeOf(alert, spans, []))).toEqual([null, null, null]);
   });
+});
+
+test('an undo says that a link is cut again, if it takes back the repair', () => {
+  const faults = new FaultRegistry();
+  const link = [{ from: 'a', to: 'b' }];
+  const undone = (): string => {
+    const undo = faults.takeLast();
+    faults.restoreLinks(undo.links, 3);
+    return undoneText(undo.links);
+  };
+
+  faults.setLinks(link, { cut: true, delayMs: 0, jitterMs: 0, loss: 0 }, 1);
+  faults.setLinks(link, null, 2);
+  expect([undone(), undone()]).toEqual([
+    'The link between a and b is cut again.',
+    'The link between a and b is restored.',
+  ]);
 });

@@ -229,8 +229,17 @@ function linkKey(from: string, to: string): string {
 /** The state that each fault leaves a process in. */
 export const processAfter = { crash: 'crashed', freeze: 'frozen', stop: 'stopped' } as const;
 
-export function restoredText(links: readonly Direction[]): string {
+const undoneWords = { cut: 'cut again', loss: 'dropping packets again', delay: 'delayed again' } as const;
+
+/** Says what an undo has done to these links. Undoing a repair brings the fault back. */
+export function undoneText(links: Extract<Undo, { kind: 'links' }>['links']): string {
   const pairs = new Set(links.map(({ from, to }) => [from, to].toSorted().join(' and ')));
   const [first = ''] = pairs;
-  return pairs.size === 1 ? `The link between ${first} is restored.` : `${pairs.size} links are restored.`;
+  const [kind, ...otherKinds] = new Set(links.flatMap(({ previous }) => linkFaultKind(previous) ?? []));
+
+  const faulty = otherKinds.length === 0 && kind !== undefined ? undoneWords[kind] : 'faulty again';
+  const isFaulty = ({ previous }: (typeof links)[number]): boolean => previous !== null;
+  if (pairs.size === 1) return `The link between ${first} is ${kind === undefined ? 'restored' : faulty}.`;
+  if (kind === undefined) return `${pairs.size} links are restored.`;
+  return links.every(isFaulty) ? `${pairs.size} links are ${faulty}.` : `Of ${pairs.size} links, some are ${faulty}.`;
 }

@@ -9,7 +9,7 @@ import type { LabMember } from '../../contract/state.ts';
 import type { Incident } from '../../contract/sample-data.ts';
 import type { LinkSettings } from '../../../member/api/link-settings.ts';
 import { findMember } from '../provisioning/plan.ts';
-import { processAfter, restoredText, type ProcessFault } from './fault-registry.ts';
+import { processAfter, undoneText, type ProcessFault } from './fault-registry.ts';
 import { causeFault } from './process-faults.ts';
 import { endpointOf, showFaults } from '../lab-context.ts';
 import { failure, noSuchMember, type LabError } from '../lab-error.ts';
@@ -110,7 +110,7 @@ export class LabFaults {
     if (undo.kind === 'links') {
       running.context.faults.restoreLinks(undo.links, Date.now());
       running.faultsChanged();
-      return ok(restoredText(undo.links));
+      return ok(undoneText(undo.links));
     }
 
     if (undo.kind === 'member') {
