@@ -14,6 +14,7 @@ import { call, nothing } from './call.ts';
 import {
   alignedItem,
   appliedConfig,
+  appliedInTurn,
   comparison,
   configCheck,
   configText,
@@ -414,6 +415,10 @@ export const requests = {
    * start, its old file is restored.
    */
   'config.apply': call(z.object({ name: memberName, text: configText }), appliedConfig, true),
+  /** Does that for several members, each when the one before is ready. It goes on if the page that has asked goes. */
+  'config.applyInTurn': call(z.array(z.object({ name: memberName, text: configText })).max(20), appliedInTurn, true),
+  /** Ends the wait for a member that is not ready: the next one restarts at once, or the rest stay as they are. */
+  'config.endWait': call(z.object({ goesOn: z.boolean() }), nothing, true),
   /** Compares the tasks, templates, handlers and options of all members. */
   'align.compare': call(nothing, comparison, false),
   /**
@@ -448,6 +453,8 @@ export const requests = {
   'inbox.catch': call(z.object({ isOn: z.boolean() }), nothing, true),
   /** With `isEmpty: true`, hides all deliveries received so far. With `false`, shows them again. */
   'inbox.empty': call(z.object({ isEmpty: z.boolean() }), nothing, true),
+  /** Shows every delivery that the inbox still has, however often it was emptied. */
+  'inbox.showAll': call(nothing, nothing, true),
   /** Lists the changes made in a lab since this cluster's definitions were copied into it. Sends only GET requests. */
   'rollout.compare': call(
     rolloutSource,
@@ -555,6 +562,8 @@ export const requests = {
     false,
   ),
   'scenario.read': call(z.object({ name: z.string() }), z.object({ text: z.string() }), false),
+  /** One HTML file with the steps that the scenario's latest run has played. */
+  'scenario.handout': call(z.object({ name: z.string() }), z.object({ html: z.string() }), false),
   'scenario.forget': call(z.object({ name: z.string() }), nothing, true),
   'scenario.start': call(z.object({ name: z.string() }), nothing, true),
   'scenario.next': call(nothing, nothing, true),

@@ -64,6 +64,8 @@ export const labMember = z.object({
   namesByAddress: z.record(z.string(), z.string()).exactOptional(),
   /** Only in a lab: the IDs among which this member chooses a topic's owners. The state's `topics` are no older. */
   candidates: z.array(z.string()).exactOptional(),
+  /** How far the lab has set this member's clock ahead. Missing until the lab has set any member's clock. */
+  labClockMs: z.number().exactOptional(),
   /** Missing until the member has given one, which an original never does. Null if it has stopped answering since. */
   report: shownReport.nullable().exactOptional(),
   /** Only for a connection's server that doesn't judge its own tasks. It stays while the server is down. */
@@ -304,6 +306,21 @@ export const commandLine = z.object({
   error: z.string().nullable(),
 });
 
+/** A command that a lesson has run in a member's terminal. `file` is the lesson's file that it has read. */
+const shownCommand = z.object({
+  member: z.string(),
+  line: z.string(),
+  output: z.string(),
+  file: z.object({ name: z.string(), text: z.string() }).exactOptional(),
+});
+
+/** What a lesson has measured. `time` is in milliseconds. The unit of `cost` depends on `of` (lesson-figures.ts). */
+const figure = z.object({
+  of: z.enum(['page', 'news', 'syncs']),
+  label: z.string(),
+  values: z.object({ time: z.number(), cost: z.number() }),
+});
+
 export const scenarioStep = z.object({
   title: z.string(),
   text: z.string(),
@@ -333,6 +350,12 @@ export const scenarioRun = z.object({
   topic: z.string().exactOptional(),
   /** True if the scenario makes hosts fall silent. The player then shows the racks, and the last page. */
   isAboutHosts: z.boolean().exactOptional(),
+  /** The commands that the step has run so far. Missing if it runs none. */
+  terminal: z.array(shownCommand).exactOptional(),
+  /** What has been measured up to this step, of the kinds that the step measures. Missing if it measures nothing. */
+  figures: z.array(figure).exactOptional(),
+  /** Present if the presented map shows only these members. */
+  shownMembers: z.array(z.string()).exactOptional(),
   /** What the step has read from the alerts' history. */
   explanation: z.string().nullable().exactOptional(),
   error: z.string().nullable(),
@@ -372,6 +395,13 @@ export const lab = z.object({
   error: z.object({ step: z.string(), message: z.string(), log: z.array(z.string()) }).nullable(),
   inbox: z.string().nullable(),
   deliveries: z.number(),
+  /** The earlier deliveries that the inbox still has, but hides because a lesson or the user has emptied it. */
+  hiddenDeliveries: z.number().exactOptional(),
+  /** Set while members get a new kapacitor.conf. `name` restarts, or is next once `waitsFor` is ready. */
+  saving: z
+    .object({ name: z.string(), done: z.number(), count: z.number(), waitsFor: z.string().nullable() })
+    .nullable()
+    .exactOptional(),
 });
 
 /** A connection to a remote cluster. */
@@ -483,6 +513,8 @@ export type ScenarioSummary = z.infer<typeof scenarioSummary>;
 export type Lab = z.infer<typeof lab>;
 export type ConnectionState = z.infer<typeof connectionState>;
 export type HostState = z.infer<typeof hostState>;
+export type ShownCommand = z.infer<typeof shownCommand>;
+export type Figure = z.infer<typeof figure>;
 export type ClusterSummary = z.infer<typeof clusterSummary>;
 export type ClusterList = z.infer<typeof clusterList>;
 

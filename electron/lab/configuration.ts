@@ -1,4 +1,6 @@
 /** Reads, validates and replaces each lab member's kapacitor.conf. */
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../member/base/errors/result.ts';
 import { tomlChanges, tomlEntries, tomlEntry } from '../../member/base/config/toml-text.ts';
@@ -33,9 +35,11 @@ export async function readConfig(
   const file = (await readMemberConfig(plan, name)) ?? '';
   const started = running?.startedWith.get(name) ?? { file, environment: {} };
   const { values } = explainConfig(started.file, started.environment);
+  const previous = labFiles.previousConfig(plan.dir, name);
 
   return ok({
     file,
+    ...(existsSync(previous) && { previous: await readFile(previous, 'utf8') }),
     running: started.file,
     values: withOverrides(values, await fetchOverrides(plan, member.value)),
     locked: Object.keys(lockedValues(plan, member.value)),
@@ -111,6 +115,7 @@ export async function applyConfig(
 
   const started = needsRestart ? await restart(running, name, observers) : ok(undefined);
   if (started.ok) {
+    if (old !== text) await writeWhole(labFiles.previousConfig(context.plan.dir, name), old);
     await copySettingsToPlan(context);
     return ok({ isRunning: isUp });
   }

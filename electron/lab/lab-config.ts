@@ -1,13 +1,22 @@
 /** Reads, changes, measures and compares the configuration of a lab's members. */
 import { ok, type Result } from '../../member/base/errors/result.ts';
 import { measureCommand } from '../contract/config-command.ts';
+import { ConfigTurns, type NewConfig } from '../contract/config-turns.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import { inSequence } from '../contract/shell-word.ts';
 import { measure, pastMeasurements, type MeasureOrder } from './measurement.ts';
 import { alignCommand } from '../contract/alignment.ts';
-import type { AlignedItem, Comparison, ConfigCheck, Measurement, MemberConfigFile } from '../contract/configuration.ts';
+import type {
+  AlignedItem,
+  AppliedInTurn,
+  Comparison,
+  ConfigCheck,
+  Measurement,
+  MemberConfigFile,
+} from '../contract/configuration.ts';
 import { alignMember, compareMembers, type AlignOrder } from './comparison.ts';
 import { applyCommand, applyConfig, checkConfig, readConfig } from './configuration.ts';
+import { updateLab } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
 import type { LabCore } from './lab-core.ts';
 import { SerialQueue } from './serial-queue.ts';
@@ -21,6 +30,12 @@ export class LabConfig {
   private readonly lab: LabCore;
   /** Changes run one at a time, so that they never take down several members at once. */
   private readonly changes = new SerialQueue();
+  private readonly turns = new ConfigTurns({
+    apply: ({ name, text }) => this.apply(name, text),
+    members: () => this.lab.store.state.members,
+    watch: (listener) => this.lab.store.watch(listener),
+    show: (saving) => updateLab(this.lab, { saving }),
+  });
 
   constructor(lab: LabCore) {
     this.lab = lab;
@@ -78,6 +93,16 @@ export class LabConfig {
       const line = await applyCommand(this.lab.plan, name, text);
       return this.lab.act(line, (running) => applyConfig(running, name, text));
     });
+  }
+
+  async applyInTurn(configs: readonly NewConfig[]): Promise<Result<AppliedInTurn, LabError>> {
+    const { saving } = this.lab.store.state.lab;
+    if (saving) return failure('wrong-state', `an earlier change is still being saved on ${saving.name}`);
+    return ok(await this.turns.run(configs));
+  }
+
+  endWait({ goesOn }: { readonly goesOn: boolean }): void {
+    this.turns.endWait(goesOn);
   }
 
   /**

@@ -4,7 +4,7 @@ import type { LeftSubscription } from '../contract/requests.ts';
 import { fetchCommonSetup, type CommonSetup } from './common-setup.ts';
 import { endpointOf } from './lab-context.ts';
 import { failure, noSuchMember, type LabError } from './lab-error.ts';
-import { addLabMember, removeLabMember } from './membership.ts';
+import { addLabMember, addLoneMember, removeLabMember } from './membership.ts';
 import { findMember } from './provisioning/plan.ts';
 import { memberOnFreePorts } from './provisioning/port-probe.ts';
 import type { RunningLab } from './running-lab.ts';
@@ -45,6 +45,17 @@ export class LabMembers {
 
     const added = await this.add(setup.value);
     return added.ok ? ok({ name: added.value, differing: [...(setup.value?.differing ?? [])] }) : added;
+  }
+
+  addLone(): Promise<Result<string, LabError>> {
+    return this.additions.run(async () => {
+      const planned = await memberOnFreePorts(this.lab.plan);
+      if (!planned.ok) return failure('wrong-state', planned.error);
+
+      const { member } = planned.value;
+      const line = `kapacitord -config ${member.name}/kapacitor.conf`;
+      return this.lab.act(line, (running) => addLoneMember(running, member));
+    });
   }
 
   private async addNextMember(setup: CommonSetup | null): Promise<Result<string, LabError>> {

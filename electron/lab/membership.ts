@@ -51,6 +51,16 @@ export async function addLabMember(
   return defined.ok ? ok(member.name) : failure('refused', `${member.name} joined, but ${defined.error}`);
 }
 
+/** Starts one more member, which joins no cluster and has no tasks. Returns its name. */
+export async function addLoneMember(running: RunningLab, member: PlannedMember): Promise<Result<string, LabError>> {
+  const { plan } = running.context;
+  const planned = await adoptPlan(running, { ...plan, members: [...plan.members, member] }, member, null);
+  if (!planned.ok) return planned;
+
+  const started = await running.startMember(member.name);
+  return started.ok ? ok(member.name) : started;
+}
+
 /** Writes the new member's files, and then saves and shows the plan that has it. */
 async function adoptPlan(
   running: RunningLab,

@@ -189,7 +189,6 @@ export class RunningLab {
     journal.close();
 
     this.showStopped();
-    await this.restoreRedundancy(plan);
   }
 
   private showStopped(): void {
@@ -201,14 +200,6 @@ export class RunningLab {
       { part: 'processes', value: [] },
     );
     updateLab(this.context, { inbox: null });
-  }
-
-  /** A scenario's change of the redundancy lasts only while the lab is running. */
-  private async restoreRedundancy(plan: Plan): Promise<void> {
-    const { redundancy } = this.options.plan;
-    if (plan.redundancy === redundancy) return;
-    this.context.plan = { ...plan, redundancy };
-    await savePlan(this.context.plan);
   }
 
   /**
@@ -284,7 +275,17 @@ export class RunningLab {
   setInbox({ isEmpty }: { readonly isEmpty: boolean }): void {
     if (this.deliveries === null) return;
     this.deliveries.empty(isEmpty);
-    updateLab(this.context, { deliveries: this.deliveries.count });
+    this.showInbox(this.deliveries);
+  }
+
+  showWholeInbox(): void {
+    if (this.deliveries === null) return;
+    this.deliveries.showAll();
+    this.showInbox(this.deliveries);
+  }
+
+  private showInbox({ count, hidden }: DeliveryStore): void {
+    updateLab(this.context, { deliveries: count, hiddenDeliveries: hidden });
   }
 
   /** Reserves all of the lab's ports, including those of members that are down, so that no other lab takes them. */
@@ -317,7 +318,8 @@ export class RunningLab {
 
     this.inbox = opened.value;
     this.deliveries = store;
-    updateLab(this.context, { inbox: shownUrl(this.context.plan, port), deliveries: store.count });
+    updateLab(this.context, { inbox: shownUrl(this.context.plan, port) });
+    this.showInbox(store);
     return ok(opened.value.url);
   }
 

@@ -8,6 +8,7 @@ import { readParameters } from '../pipeline/graph/parameters.ts';
 import { AlertNode } from '../pipeline/nodes/alert/alert.ts';
 import { outlineOf, outlineOfDefinition } from '../pipeline/outline/outline.ts';
 import { defineWithStandIns } from '../pipeline/outline/stand-ins.ts';
+import { Lexer } from '../tick/syntax/lexer.ts';
 import { parseScript } from '../tick/syntax/parser.ts';
 import { formatExpression } from '../tick/syntax/printer.ts';
 import { jsonVars } from './json-vars.ts';
@@ -72,4 +73,17 @@ export function writtenDefaults(script: string): ReadonlyMap<string, string> {
     defaults.set(name.name, formatExpression({ kind: 'lambda', position, expression: value }));
   }
   return defaults;
+}
+
+/** Each node, property and function that the script chains, with its sign: `|alert`, `.exec` or `@myFunction`. */
+export function chainedNames(script: string): readonly string[] {
+  const lexer = new Lexer(new TextEncoder().encode(script));
+  const names: string[] = [];
+  let previous = '';
+
+  for (let token = lexer.next(); token.type !== 'EOF' && token.type !== 'ERR'; token = lexer.next()) {
+    if (token.type === 'identifier' && ['|', '.', '@'].includes(previous)) names.push(previous + token.text);
+    if (token.type !== 'comment') previous = token.type;
+  }
+  return names;
 }

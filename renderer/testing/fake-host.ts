@@ -506,10 +506,14 @@ export class FakeHost {
       refuse: (message) => {
         throw new Refusal('invalid-input', message);
       },
+      members: () => this.cluster.state.members,
+      showSaving: (saving) => this.cluster.set({ part: 'lab', value: { ...this.cluster.state.lab, saving } }),
       now: () => this.cluster.now,
       memberCount: () => this.cluster.state.members.length,
       isRunning: (name) => this.cluster.state.members.some((one) => one.name === name && one.process === 'running'),
     }),
+    'inbox.showAll': async () =>
+      this.nothing(() => this.cluster.set({ part: 'lab', value: { ...this.cluster.state.lab, hiddenDeliveries: 0 } })),
     'inbox.read': async ({ after }) => this.inbox.read(after),
     'inbox.catch': async ({ isOn }) => this.nothing(() => this.tellState([withSwitch(this.cluster.state.lab, isOn)])),
     'inbox.empty': async ({ isEmpty }) => this.nothing(() => void (this.inbox.isEmpty = isEmpty)),
@@ -545,6 +549,7 @@ export class FakeHost {
     'exercise.hint': async () => null,
     'exercise.check': async () => null,
     'scenario.check': async () => null,
+    'scenario.handout': async ({ name }) => ({ html: `<h1>${name}</h1>` }),
     'scenario.read': async ({ name }) => ({ text: `title: ${name}\n` }),
     'scenario.forget': async () => null,
     'scenario.repeat': async () => this.nothing(() => this.scenario.repeat()),

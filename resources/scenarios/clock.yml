@@ -1,7 +1,7 @@
 # Shows that delivery does not depend on the members' clocks: events have the time of their data, and delays are measured.
 title: A wrong clock
 description: The two owners' clocks are ten minutes apart. An alert still arrives once, and so does a takeover.
-lesson: 10
+lesson: 14
 about: 25s
 topic: cpu-alerts
 needs: { members: 2 }

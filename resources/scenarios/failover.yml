@@ -1,7 +1,7 @@
 # Shows how redundancy works: the first owner of a topic crashes before an alert, and the second one delivers it once.
 title: Failover
 description: The first owner of a topic crashes just before an alert. The second owner delivers it, exactly once.
-lesson: 2
+lesson: 4
 about: 30s
 topic: cpu-alerts
 needs: { members: 3 }

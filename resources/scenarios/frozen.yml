@@ -1,7 +1,7 @@
 # Shows the failure that is harder than a crash: a member hangs, and later continues as if nothing had happened.
 title: A frozen owner
 description: The first owner hangs instead of crashing. When it wakes up, it must not send what others have sent.
-lesson: 3
+lesson: 5
 about: 25s
 topic: cpu-alerts
 needs: { members: 2 }

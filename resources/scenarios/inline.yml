@@ -1,7 +1,7 @@
 # Compares the two ways to send an alert from a script: a handler in the script itself, or a topic of the cluster.
 title: Inline or topic handlers
 description: The same alert, sent in two ways. One arrives once from the whole cluster, the other once from each member.
-lesson: 5
+lesson: 7
 about: 40s
 topic: cpu-alerts
 needs: { members: 3 }

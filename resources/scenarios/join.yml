@@ -1,7 +1,7 @@
 # Shows that members need no central list: a fourth one joins, all learn of it, and it leaves again.
 title: A member joins
 description: A new member joins the running cluster. Within a second all others know it, although only one was told.
-lesson: 1
+lesson: 2
 about: 25s
 topic: cpu-alerts
 needs: { members: 2 }

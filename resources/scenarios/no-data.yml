@@ -1,7 +1,7 @@
 # Shows that a member which has lost its data asks the others before it reports the hosts as dead.
 title: A member without data
 description: One member gets no data, so all hosts look dead to it. It asks the others, and nobody is paged.
-lesson: 9
+lesson: 13
 about: 35s
 topic: hosts
 needs: { members: 2 }

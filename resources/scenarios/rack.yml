@@ -1,7 +1,7 @@
 # Shows how to keep the pager quiet: a group pages once for a whole rack, and a silence holds one host back.
 title: A rack dies
 description: Three hosts die together, and one page is sent. Then a silenced host dies, and the history explains why nobody was paged.
-lesson: 8
+lesson: 12
 about: 45s
 topic: racks
 needs: { members: 1 }

@@ -1,7 +1,7 @@
 # Shows what a cluster does when the receiver fails: it keeps the alerts, retries, and delivers them in order.
 title: The receiver fails
 description: The alert service is down, first for all members and then for one. Every alert still arrives, once and in order.
-lesson: 7
+lesson: 11
 about: 30s
 topic: cpu-alerts
 needs: { members: 3 }

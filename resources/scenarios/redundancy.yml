@@ -1,7 +1,7 @@
 # Shows what the setting redundancy buys and what it costs: one owner, then three.
 title: What redundancy costs
 description: With one owner an alert waits for a crashed member. With three it survives two crashes, but comes later.
-lesson: 6
+lesson: 8
 about: 50s
 topic: cpu-alerts
 needs: { members: 3 }

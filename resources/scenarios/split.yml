@@ -1,7 +1,7 @@
 # Shows what a cluster does when it is cut in two: both sides carry on, and an alert may arrive twice.
 title: Partition and heal
 description: The network cuts the cluster in two. Both sides carry on, so an alert arrives twice. Then the sides meet again.
-lesson: 4
+lesson: 6
 about: 35s
 topic: cpu-alerts
 needs: { members: 3 }

@@ -9,6 +9,10 @@ export function inboxCalls(lab: Lab): CallGroup<'inbox'> {
       valueOf(await lab.inbox.redirectOutsideAlerts(isOn));
       return null;
     },
+    'inbox.showAll': async () => {
+      lab.inbox.showAll();
+      return null;
+    },
     'inbox.empty': async ({ isEmpty }) => {
       valueOf(await lab.inbox.empty(isEmpty));
       return null;

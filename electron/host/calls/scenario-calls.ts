@@ -11,6 +11,7 @@ export function scenarioCalls(player: ScenarioPlayer): CallGroup<'scenario'> {
       return read.ok ? null : read.error;
     },
     'scenario.read': async ({ name }) => ({ text: valueOf(player.library.readText(name)) }),
+    'scenario.handout': async ({ name }) => ({ html: valueOf(player.handout(name)) }),
     'scenario.forget': async ({ name }) => {
       valueOf(await player.library.forget(name));
       return null;

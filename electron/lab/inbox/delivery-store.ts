@@ -69,6 +69,11 @@ export class DeliveryStore {
     return this.lastSeq - this.firstShown + 1;
   }
 
+  /** How many of the kept deliveries are hidden, because the inbox was emptied. */
+  get hidden(): number {
+    return this.kept.filter(({ seq }) => seq < this.firstShown).length;
+  }
+
   add(delivery: Omit<InboxDelivery, 'seq' | 'isCut'>): void {
     const isCut = delivery.body.length > bodyLimit;
     const body = isCut ? delivery.body.slice(0, bodyLimit) : delivery.body;
@@ -87,6 +92,11 @@ export class DeliveryStore {
   empty(isEmpty: boolean): void {
     if (isEmpty) this.firstShownBeforeEmptying = this.firstShown;
     this.firstShown = isEmpty ? this.lastSeq + 1 : this.firstShownBeforeEmptying;
+    this.write({ first: this.firstShown });
+  }
+
+  showAll(): void {
+    this.firstShown = Math.min(this.firstShown, this.kept[0]?.seq ?? Infinity);
     this.write({ first: this.firstShown });
   }
 

@@ -68,6 +68,10 @@ export class LabInbox {
     return this.lab.running?.inboxAfter(seq) ?? { first: 0, deliveries: [] };
   }
 
+  showAll(): void {
+    this.lab.running?.showWholeInbox();
+  }
+
   /** Empties the inbox by hiding all deliveries so far. If `isEmpty` is false, shows them again. */
   async empty(isEmpty: boolean): Promise<Result<void, LabError>> {
     return this.lab.act(`kapacitor-lab inbox ${isEmpty ? 'empty' : 'restore'}`, (running) => {

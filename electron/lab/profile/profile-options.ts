@@ -34,6 +34,11 @@ const harmless = [
 /** Such as `hostname`, `alert.redundancy` or `slack.0.channel`. */
 const optionPath = /^[a-z\d-]+(\.\d+)?(\.[a-z_-]+)?$/;
 
+/** Whether a lesson may set this option. Unlike a profile, it may not set a service, which could send to any address. */
+export function isHarmless(path: string): boolean {
+  return portableField(path) !== null && harmless.some((pattern) => pattern.test(path));
+}
+
 /** Null if a profile may not set this option. */
 function portableField(path: string): Field<unknown> | null {
   const option = optionPath.test(path) ? optionAt(path) : undefined;

@@ -1,5 +1,5 @@
 /** Carries out a scenario's actions, and remembers what to restore when the user leaves the scenario. */
-import { healthyLink } from '../../../member/api/link-settings.ts';
+import { healthyLink, type LinkSettings } from '../../../member/api/link-settings.ts';
 import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { inboxFaultOf } from '../../contract/inbox-faults.ts';
 import type { MemberChange } from '../../contract/member-faults.ts';
@@ -10,16 +10,28 @@ import { isPaused } from '../../contract/stoppage.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { AlertActions } from './alert-actions.ts';
+import type { LessonFiles } from './allowed-commands.ts';
+import { CommandActions } from './command-actions.ts';
+import { measureFigure } from './figures.ts';
 import { inOrder, type Done } from './in-order.ts';
-import type { LabAction } from './scenario-machine.ts';
+import { MemberActions } from './member-actions.ts';
+import { OptionActions } from './option-actions.ts';
+import type { LabAction, ScenarioInput } from './scenario-machine.ts';
 import type { Direction } from '../../contract/link-faults.ts';
 
 const nothingToDo = Promise.resolve(ok(undefined));
 
+type Having<Key extends string> = Key extends unknown ? Record<Key, unknown> : never;
+type PlainAction = Exclude<
+  LabAction,
+  Having<'run' | 'undo' | 'set' | 'options' | 'lone' | 'clusters' | 'latency' | 'loss' | 'measure'>
+>;
+
 export class ScenarioActions {
   private readonly lab: Lab;
-  /** The members that the scenario has added. */
-  private readonly added = new Set<string>();
+  private readonly members: MemberActions;
+  private readonly options: OptionActions;
+  private readonly commands: CommandActions;
   /** The names of the series that the scenario has started. The user's own go on. */
   private readonly series = new Set<string>();
   readonly alerts: AlertActions;
@@ -28,12 +40,43 @@ export class ScenarioActions {
   /** What `share-script-handlers` was on each member whose value the scenario has changed. */
   private readonly sharedBefore = new Map<string, boolean>();
 
-  constructor(lab: Lab) {
+  constructor(lab: Lab, files: LessonFiles) {
     this.lab = lab;
+    this.members = new MemberActions(lab);
+    this.options = new OptionActions(lab);
+    this.commands = new CommandActions(lab, this.members, files);
     this.alerts = new AlertActions(lab);
   }
 
-  perform(action: LabAction): Done {
+  /** Whether the scenario has changed settings or clusters, which a lab keeps when it stops. */
+  get hasLastingChanges(): boolean {
+    const { members, options, commands, redundancyBefore, lab } = this;
+    const hasOtherRedundancy = redundancyBefore !== null && redundancyBefore !== lab.plan.redundancy;
+    return hasOtherRedundancy || members.hasChanged || options.hasChanged || commands.hasChanged;
+  }
+
+  /** `report` gets what the action has printed or measured. */
+  async perform(action: LabAction, report: (input: ScenarioInput) => void): Done {
+    if ('run' in action) return this.commands.run(action, (command) => report({ kind: 'printed', command }));
+    if ('undo' in action) return this.commands.putBack();
+    if ('set' in action) return this.options.set(action);
+    if ('options' in action) return this.options.setOnly(action.options);
+    if ('lone' in action) return this.members.startLone(action.lone);
+    if ('clusters' in action) return this.members.regroup(action.clusters);
+    if ('latency' in action) {
+      const { between, delay, jitter = 0 } = action.latency;
+      return this.disturb([between], { delayMs: delay, jitterMs: jitter });
+    }
+    if ('loss' in action) return this.disturb([action.loss.between], { loss: action.loss.percent / 100 });
+    if (!('measure' in action)) return this.change(action);
+
+    const values = await measureFigure(this.lab, this.members, action.measure);
+    if (values.ok)
+      report({ kind: 'measured', figure: { of: action.measure.of, label: action.as, values: values.value } });
+    return values;
+  }
+
+  private change(action: PlainAction): Done {
     const { lab } = this;
     if ('heal' in action) return this.heal(action.heal);
     if ('inbox' in action) return lab.faults.inboxFault(action.for ?? null, inboxFaultOf(action.inbox, action.delay));
@@ -54,13 +97,13 @@ export class ScenarioActions {
       return lab.faults.memberFault(member, { clockAheadMs: ahead - behind });
     }
 
-    if ('cut' in action) return this.cut([action.cut]);
+    if ('cut' in action) return this.disturb([action.cut], { cut: true });
     if ('isolate' in action) return this.split([action.isolate]);
     if ('split' in action) return this.split(action.split);
     if ('links' in action) return this.setLinks(action.links);
 
     if ('resume' in action) return this.resumeData();
-    if ('add' in action) return this.add();
+    if ('add' in action) return this.members.add();
     if ('remove' in action) return lab.members.remove(action.remove);
     if ('redundancy' in action) {
       this.redundancyBefore ??= lab.plan.redundancy;
@@ -80,11 +123,12 @@ export class ScenarioActions {
 
   /** Restores the lab to how it was before the scenario, and heals all faults. */
   async putBack(): Promise<Result<void, LabError>> {
-    const isMember = (name: string): boolean => this.lab.store.state.members.some((member) => member.name === name);
     const steps: (() => Done)[] = [
       () => this.healAll(),
-      ...[...this.added].filter(isMember).map((name) => () => this.lab.members.remove(name)),
+      () => this.commands.putBack(),
+      () => this.members.putBack(),
       () => this.restoreRedundancy(),
+      () => this.options.setOnly([]),
       () => this.setSharing((name) => this.sharedBefore.get(name)),
       () => this.alerts.putBack(),
     ];
@@ -203,15 +247,18 @@ export class ScenarioActions {
   /** Cuts the links between these members and all others. */
   private split(side: readonly string[]): Done {
     const rest = this.lab.store.state.members.map(({ name }) => name).filter((name) => !side.includes(name));
-    return this.cut(side.flatMap((name) => rest.map((other) => [name, other])));
+    return this.disturb(
+      side.flatMap((name) => rest.map((other) => [name, other])),
+      { cut: true },
+    );
   }
 
-  private cut(pairs: readonly (readonly string[])[]): Done {
+  private disturb(pairs: readonly (readonly string[])[], fault: Partial<LinkSettings>): Done {
     const links = pairs.flatMap(([a = '', b = '']): Direction[] => [
       { from: a, to: b },
       { from: b, to: a },
     ]);
-    return this.lab.faults.linkFault(links, { ...healthyLink, cut: true });
+    return this.lab.faults.linkFault(links, { ...healthyLink, ...fault });
   }
 
   /** Gives exactly these links their faults, and heals the others. */
@@ -224,11 +271,5 @@ export class ScenarioActions {
     for (const { from, to, ...settings } of links) steps.push(() => faults.linkFault([{ from, to }], settings));
 
     return inOrder(steps);
-  }
-
-  private async add(): Done {
-    const added = await this.lab.members.add();
-    if (added.ok) this.added.add(added.value);
-    return added;
   }
 }

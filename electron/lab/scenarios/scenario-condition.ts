@@ -5,7 +5,7 @@
 import { preciseText } from '../../../member/base/time/duration.ts';
 import { grouped } from '../../../member/base/values/grouped.ts';
 import { accountOf, eventAccounts, isCorrection, obstacleOf, type AlertAccount } from '../../contract/alert-account.ts';
-import type { AlertRecord, HostState, LabMember } from '../../contract/state.ts';
+import type { AlertRecord, Figure, HostState, LabMember } from '../../contract/state.ts';
 import { stoppageOf, stoppageText } from '../../contract/stoppage.ts';
 import type { Condition } from './scenario-file.ts';
 import { changingOwners, fillNames, type Names } from './scenario-names.ts';
@@ -20,6 +20,7 @@ export interface World {
   readonly alertsSince: number;
   /** How long the computer has slept since then. */
   readonly sleptMs?: number;
+  readonly figures?: readonly Figure[];
   readonly topic: string;
   readonly names: Names;
 }
@@ -46,6 +47,13 @@ export function unmet(condition: Condition, world: World): string | null {
       const b = named(condition.members[1]);
       return whyNotDeclaredDead(a, b, state) ?? whyNotDeclaredDead(b, a, state);
     }
+    case 'alone':
+      return whyNotAlone(named(condition.member), state);
+    case 'together':
+      return whyNotTogether(condition.members.map(named), state);
+    case 'faster':
+    case 'cheaper':
+      return whyNotLess(condition, world.figures ?? []);
     case 'owners':
       return whyNotOwned(condition.count, world);
     case 'level':
@@ -60,6 +68,34 @@ export function unmet(condition: Condition, world: World): string | null {
     case 'quiet':
       return whyNotQuiet(condition.for, world);
   }
+}
+
+function whyNotAlone(name: string, { members }: HostState): string | null {
+  const self = members.find((member) => member.name === name);
+  if (self === undefined) return `there is no ${name}`;
+  if (self.clusterState !== 'uninitialized') return `${name} is ${self.clusterState ?? 'not running'}`;
+
+  const peer = members.find((other) => other !== self && other.clusterId === self.clusterId);
+  return peer === undefined ? null : `${peer.name} has the same cluster ID`;
+}
+
+function whyNotTogether(names: readonly string[], state: HostState): string | null {
+  const members = state.members.filter(({ name }) => names.includes(name));
+  const missing = names.find((name) => members.every((member) => member.name !== name));
+  if (missing !== undefined) return `there is no ${missing}`;
+  if (new Set(members.map(({ clusterId }) => clusterId)).size > 1) return 'their cluster IDs differ';
+
+  const unseen = names.map((name) => whyNotSeenAs(name, 'alive', { ...state, members }));
+  return unseen.find((reason) => reason !== null) ?? changingOwners(members);
+}
+
+function whyNotLess({ is, of, than }: Extract<Condition, { than: string }>, figures: readonly Figure[]): string | null {
+  const valueOf = (label: string): number | undefined =>
+    figures.findLast((figure) => figure.label === label)?.values[is === 'faster' ? 'time' : 'cost'];
+
+  const [own, other] = [valueOf(of), valueOf(than)];
+  if (own === undefined || other === undefined) return `nothing was measured as "${own === undefined ? of : than}"`;
+  return own < other ? null : `the lab measured ${own.toFixed(1)} against ${other.toFixed(1)}`;
 }
 
 function whyNotQuiet(wantedMs: number, { state, alertsSince, now }: World): string | null {
@@ -162,7 +198,10 @@ const spreadLimitMs = 3_000;
 
 function whyNotCalm({ state, topic, now }: World): string | null {
   const running = state.members.filter(({ process }) => process === 'running');
-  const unseen = running.map(({ name }) => whyNotSeenAs(name, 'alive', state));
+  const unseen = running.map(({ name, clusterId }) => {
+    const members = running.filter((other) => other.clusterId === clusterId);
+    return whyNotSeenAs(name, 'alive', { ...state, members });
+  });
   const unsent = eventAccounts(state)
     .filter(({ alert }) => alert.topic === topic)
     .map((account) => whyUnderWay(account, running, { state, now }));
@@ -223,7 +262,7 @@ export function whyNotSplitOff(name: string, state: HostState): string | null {
 
 /** The account of the newest such alert since the last incident. One that a receiver has needed is preferred. */
 export function newestAccount(
-  { event, level }: AlertCondition,
+  { event, level }: Pick<AlertCondition, 'event' | 'level'>,
   { state, alertsSince }: Pick<World, 'state' | 'alertsSince'>,
 ): AlertAccount | undefined {
   const isMeant = (alert: AlertRecord): boolean =>

@@ -17,6 +17,8 @@ import { seriesName } from '../../contract/lab-series.ts';
 import { mostClockErrorMs } from '../../contract/member-faults.ts';
 import { incident } from '../../contract/sample-data.ts';
 import type { ScenarioSummary } from '../../contract/state.ts';
+import { isHarmless, withOptions } from '../profile/profile-options.ts';
+import { fileProblem, readCommand } from './allowed-commands.ts';
 import { issueText, plainIssues } from './plain-issues.ts';
 
 const duration = z.string().transform((text, context) => {
@@ -28,6 +30,40 @@ const duration = z.string().transform((text, context) => {
 const clockError = duration.pipe(z.number().max(mostClockErrorMs, 'must be at most 24h'));
 const level = z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']);
 const text = z.string().min(1);
+const texts = z.union([text.transform((one) => [one]), z.array(text)], 'must be a text or a list of texts').default([]);
+const linkDelay = duration.pipe(z.number().max(60_000, 'must be at most 60s'));
+const pair = z.tuple([text, text]);
+
+const command = text.superRefine((line, context) => {
+  const read = readCommand(line);
+  if (!read.ok) context.addIssue(read.error);
+});
+
+/** The least that a member accepts. */
+const plainConfig = 'data_dir = "data"\n';
+
+const options = z.record(z.string(), z.json()).superRefine((values, context) => {
+  for (const [path, value] of Object.entries(values)) {
+    const checked = isHarmless(path)
+      ? withOptions(plainConfig, { [path]: value })
+      : err('a lesson may not set this option');
+    if (!checked.ok) context.addIssue({ code: 'custom', path: [path], message: `is refused: ${checked.error}` });
+  }
+});
+
+const files = z.record(z.string(), z.string()).superRefine((byName, context) => {
+  for (const [name, content] of Object.entries(byName)) {
+    const message = fileProblem(name, content);
+    if (message !== null) context.addIssue({ code: 'custom', path: [name], message });
+  }
+});
+
+const measure = z.discriminatedUnion(
+  'of',
+  [z.strictObject({ of: z.literal('page'), event: text, level }), z.strictObject({ of: z.enum(['news', 'syncs']) })],
+  'must be page, news or syncs',
+);
+
 const topic = z.string().regex(/^\w[\w.-]*$/, 'must be the name of a topic');
 
 /**
@@ -51,6 +87,12 @@ export const condition = z.discriminatedUnion(
     z.strictObject({ is: z.literal('split-off'), member: text }),
     /** These two members consider each other dead. */
     z.strictObject({ is: z.literal('apart'), members: z.tuple([text, text]) }),
+    /** The member is uninitialized, and no other member has its cluster ID. */
+    z.strictObject({ is: z.literal('alone'), member: text }),
+    /** These members have one cluster ID, and list each other as alive and able to own topics. */
+    z.strictObject({ is: z.literal('together'), members: z.array(text).min(2) }),
+    /** The measurement with the label `of` has a smaller time or cost than the one with the label `than`. */
+    z.strictObject({ is: z.enum(['faster', 'cheaper']), of: text, than: text }),
     /** The scenario's topic has exactly `count` owners. Without `count`, it is enough that they are known. */
     z.strictObject({ is: z.literal('owners'), count: z.number().int().min(1).optional() }),
     /**
@@ -125,6 +167,24 @@ const items = {
   isolate: z.strictObject({ isolate: text }),
   /** Cuts the links between these members and all others. */
   split: z.strictObject({ split: z.array(text).min(1) }),
+  latency: z.strictObject({
+    latency: z.strictObject({ between: pair, delay: linkDelay, jitter: linkDelay.optional() }),
+  }),
+  loss: z.strictObject({ loss: z.strictObject({ between: pair, percent: z.number().min(1).max(100) }) }),
+  /** Starts new members that join no cluster, until the scenario has started this many. */
+  lone: z.strictObject({ lone: z.number().int().min(1).max(5) }),
+  /** Runs a command in a member's terminal. One that only reads is repeated until its output is as expected. */
+  run: z.strictObject({
+    run: command,
+    on: text,
+    shows: texts,
+    lacks: texts,
+    fails: z.boolean().default(false),
+    limit: duration.default(30_000),
+  }),
+  /** Sets options on all members or `on` one, restarting those whose file changes. */
+  set: z.strictObject({ set: options, on: text.optional() }),
+  measure: z.strictObject({ measure, as: text }),
   add: z.strictObject({ add: z.literal('member') }),
   remove: z.strictObject({ remove: text }),
   /** Sets the redundancy, restarting the members if the value changes. */
@@ -188,6 +248,8 @@ const scenarioFile = z.strictObject({
   about: duration,
   topic: text,
   needs: z.strictObject({ members: z.number().int().min(1), redundancy: z.number().int().min(0).default(0) }),
+  /** The scripts and handlers that the commands read, by file name. */
+  files: files.default({}),
   steps: z
     .array(
       z.strictObject({
@@ -203,11 +265,14 @@ const scenarioFile = z.strictObject({
 
 export type Condition = z.infer<typeof condition>;
 export type ScenarioAction = Exclude<ScenarioItem, { wait: unknown } | { expect: unknown }>;
+export type RunItem = Extract<ScenarioItem, { run: unknown }>;
+export type SetItem = Extract<ScenarioItem, { set: unknown }>;
+export type Measure = z.infer<typeof measure>;
 export type Scenario = z.infer<typeof scenarioFile> & { readonly name: string };
 
 /** The placeholders that a scenario can use in its texts or instead of a member name, written in braces: `{first}`. */
-export const placeholders = ['first', 'second', 'third', 'newest', 'delay', 'takeover'] as const;
-const unknownPlaceholder = new RegExp(String.raw`\{(?!(?:${placeholders.join('|')})\})[a-z]+\}`);
+export const placeholders = ['first', 'second', 'third', 'newest', 'previous', 'delay', 'takeover'] as const;
+const unknownPlaceholder = new RegExp(String.raw`\{(?!(?:${placeholders.join('|')}|inbox)\})[a-z]+\}`);
 
 export function readScenario(name: string, source: string): Result<Scenario, string> {
   const read = parseScenario(source);
@@ -238,12 +303,30 @@ export function parseScenario(
 
   const parsed = scenarioFile.safeParse(value.value, plainIssues);
   if (parsed.success) {
+    const missing = missingFile(parsed.data);
+    if (missing !== null) return at(offsetOf(parseDocument(source), missing.path), missing.message);
+
     const message = seriesProblem(parsed.data, source);
     return message === null ? ok(parsed.data) : err({ line: null, message });
   }
 
   const [issue = { path: [], message: 'is not a scenario' }] = parsed.error.issues;
   return at(offsetOf(parseDocument(source), issue.path), issueText(issue));
+}
+
+/** The first command that reads a file which the lesson doesn't have. */
+function missingFile({ steps, files: own }: z.infer<typeof scenarioFile>) {
+  for (const [stepIndex, step] of steps.entries()) {
+    for (const [index, action] of step.do.entries()) {
+      const read = 'run' in action ? readCommand(action.run) : null;
+      const name = read?.ok === true ? read.value.file : undefined;
+      if (name === undefined || Object.hasOwn(own, name)) continue;
+
+      const message = `${name} is not among the lesson's "files", and a lesson may read no others`;
+      return { path: ['steps', stepIndex, 'do', index], message };
+    }
+  }
+  return null;
 }
 
 function seriesProblem({ steps }: z.infer<typeof scenarioFile>, source: string): string | null {

@@ -7,7 +7,8 @@
  * is repeated, the machine first restores that state.
  */
 import { preciseText } from '../../../member/base/time/duration.ts';
-import type { HostState, ScenarioResult } from '../../contract/state.ts';
+import type { Figure, HostState, ScenarioResult, ShownCommand } from '../../contract/state.ts';
+import { readCommand } from './allowed-commands.ts';
 import { newestAccount, unmet } from './scenario-condition.ts';
 import type { Scenario, ScenarioAction, ScenarioItem } from './scenario-file.ts';
 import { fillNames, namesOf, takeoverText, type Names } from './scenario-names.ts';
@@ -40,6 +41,11 @@ export interface ScenarioMachine {
   readonly changes: Changes;
   /** What the step's `explain` has read from the history. */
   readonly explanation: string | null;
+  /** The commands that the step has run, by the index of their item. */
+  readonly terminal: Readonly<Record<number, ShownCommand>>;
+  readonly figures: readonly (Figure & { readonly step: number })[];
+  /** The members that the lab had when the scenario began. */
+  readonly ownMembers: readonly string[];
   readonly error: string | null;
   /** The first step that failed and was then skipped by the user. */
   readonly skipped: { readonly step: number; readonly error: string } | null;
@@ -65,6 +71,9 @@ export type ScenarioInput =
   /** Time has passed, or the lab's state has changed. */
   | { readonly kind: 'look' }
   | { readonly kind: 'acted'; readonly error: string | null; readonly explanation?: string }
+  /** The running action has started a command, or has its output. */
+  | { readonly kind: 'printed'; readonly command: ShownCommand }
+  | { readonly kind: 'measured'; readonly figure: Figure }
   /** The computer has slept, and the members with it. */
   | { readonly kind: 'slept'; readonly ms: number }
   | { readonly kind: 'next' }
@@ -117,6 +126,9 @@ export function beginScenario(scenario: Scenario, moment: Moment): Played {
     sleptMs: 0,
     changes: { tasks: {}, silences: [], series: [] },
     explanation: null,
+    terminal: {},
+    figures: [],
+    ownMembers: moment.state.members.map(({ name }) => name),
     error: null,
     skipped: null,
     names: namesOf(scenario.topic, moment.state),
@@ -151,6 +163,13 @@ export function playScenario(before: ScenarioMachine, input: ScenarioInput, mome
       const explanation = input.explanation ?? machine.explanation;
       return acted({ ...machine, explanation, expected: sceneOf(moment.state, machine.changes) }, input.error, moment);
     }
+    case 'printed': {
+      const isRestoring = machine.item < machine.restoringCount;
+      const terminal = isRestoring ? machine.terminal : { ...machine.terminal, [machine.item]: input.command };
+      return withoutAction({ ...machine, terminal });
+    }
+    case 'measured':
+      return withoutAction({ ...machine, figures: [...machine.figures, { ...input.figure, step: machine.step }] });
     case 'next':
       return next(machine, moment);
     case 'back':
@@ -187,7 +206,15 @@ function withStudentChanges(machine: ScenarioMachine, { state }: Moment): Scenar
 }
 
 function acted(machine: ScenarioMachine, error: string | null, moment: Moment): Played {
-  return error === null ? startItem(machine, machine.item + 1, moment) : fail(machine, error);
+  if (error !== null) return fail(machine, error);
+
+  // Lone members don't change who owns the topic, so their names apply at once.
+  const { newest, previous } = namesOf(machine.scenario.topic, moment.state);
+  const hasStartedLone = 'lone' in (machine.items[machine.item] ?? {});
+  const named = hasStartedLone
+    ? withWords({ ...machine, names: { ...machine.names, newest, previous } }, moment)
+    : machine;
+  return startItem(named, machine.item + 1, moment);
 }
 
 /** Advances to the next step. This is allowed even if the current step has failed. */
@@ -265,6 +292,8 @@ function beginStep(machine: ScenarioMachine, restoring: readonly Item[], moment:
     end: null,
     wasTouched: false,
     explanation: null,
+    terminal: {},
+    figures: machine.figures.filter(({ step }) => step < machine.step),
     items,
     restoringCount: restoring.length,
     expected,
@@ -318,7 +347,8 @@ function withWaitForOwners(machine: ScenarioMachine, index: number): ScenarioMac
 }
 
 function startAction(machine: ScenarioMachine, action: LabAction, { now }: Moment): Played {
-  const acting: ScenarioMachine = { ...machine, phase: 'acting', changes: changesAfter(machine.changes, action) };
+  const named = withNames(action, machine.names);
+  const acting: ScenarioMachine = { ...machine, phase: 'acting', changes: changesAfter(machine.changes, named) };
 
   // Later conditions ignore the alerts from before the lesson changed the data or the tasks.
   const isRestoring = machine.item < machine.restoringCount;
@@ -328,7 +358,7 @@ function startAction(machine: ScenarioMachine, action: LabAction, { now }: Momen
 
   return {
     machine: forgetsEarlierAlerts ? { ...acting, alertsSince: now, sleptMs: 0 } : acting,
-    action: withNames(action, machine.names),
+    action: named,
   };
 }
 
@@ -340,6 +370,11 @@ function changesAfter(changes: Changes, action: LabAction): Changes {
   if ('series' in action)
     return { ...changes, series: [...series.filter((one) => one.series.name !== action.series.name), action] };
   if ('share-script-handlers' in action) return { ...changes, sharing: action };
+  if ('set' in action) return { ...changes, options: [...(changes.options ?? []), action] };
+  if ('options' in action) return { ...changes, options: action.options };
+  if ('undo' in action) return { ...changes, definitions: [] };
+  if ('run' in action && isDefinition(action.run))
+    return { ...changes, definitions: [...(changes.definitions ?? []), action] };
   if (!('heal' in action)) return changes;
 
   return {
@@ -349,17 +384,22 @@ function changesAfter(changes: Changes, action: LabAction): Changes {
   };
 }
 
+function isDefinition(line: string): boolean {
+  const command = readCommand(line);
+  return command.ok && ['defines-task', 'switches-task', 'defines-handler'].includes(command.value.effect);
+}
+
 function namesAnOwner(item: Item): boolean {
   return /\{(first|second|third)\}/.test(JSON.stringify(item));
 }
 
 function checkCondition(machine: ScenarioMachine, moment: Moment): Played {
-  const { scenario, names, alertsSince, sleptMs } = machine;
+  const { scenario, names, alertsSince, sleptMs, figures } = machine;
   const item = machine.items[machine.item];
   if (item === undefined || !('wait' in item || 'expect' in item)) return withoutAction(machine);
 
   const condition = 'wait' in item ? item.wait : item.expect;
-  const reason = unmet(condition, { ...moment, alertsSince, sleptMs, names, topic: scenario.topic });
+  const reason = unmet(condition, { ...moment, alertsSince, sleptMs, names, figures, topic: scenario.topic });
   if (reason === null) return startItem(machine, machine.item + 1, moment);
 
   const says = fillNames(item.says, names);

@@ -1,7 +1,7 @@
 /**
  * Computes the values of a scenario's placeholders, such as `{first}`. `{first}`, `{second}` and so on name members:
  * first the owners of the scenario's topic, in rank order, then the other members. `{newest}` is the member that joined
- * last. This module has no side effects.
+ * last, and `{previous}` the one before it. This module has no side effects.
  */
 import { preciseText } from '../../../member/base/time/duration.ts';
 import type { AlertAccount } from '../../contract/alert-account.ts';
@@ -28,6 +28,7 @@ export function namesOf(topic: string, { topics, members, lab }: HostState): Nam
     second,
     third,
     newest: members.at(-1)?.name,
+    previous: members.at(-2)?.name,
     delay: preciseText(lab.plan.delayPerMemberMs),
     takeover: undefined,
   };

@@ -7,6 +7,7 @@
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
+import { handout, handoutPage } from './handout.ts';
 import { ScenarioActions } from './scenario-actions.ts';
 import { type Scenario } from './scenario-file.ts';
 import { ScenarioLibrary } from './scenario-library.ts';
@@ -34,6 +35,10 @@ interface Playing {
   readonly timer: NodeJS.Timeout;
   readonly startedAt: number;
   tickedAt: number;
+  /** The handout's page for each step that has ended. */
+  readonly pages: string[];
+  /** The latest action. What it changes can only be taken back once it has ended. */
+  acting: Promise<void>;
   /** For an audience, the inbox is emptied at the start, and may be emptied once more when the first step is done. */
   mayEmptyInboxAgain: boolean;
 }
@@ -44,6 +49,8 @@ export class ScenarioPlayer {
   private playing: Playing | null = null;
   /** The progress that was last published, as JSON. */
   private shown = '';
+  /** Each scenario's latest run. */
+  private readonly played = new Map<string, Playing>();
 
   constructor(lab: Lab, scenarios: readonly Scenario[]) {
     this.lab = lab;
@@ -68,7 +75,7 @@ export class ScenarioPlayer {
     if (refused !== null) return failure('wrong-state', refused);
 
     // A finished scenario that was never left has not restored the user's silences yet, so the new one will.
-    const actions = new ScenarioActions(this.lab);
+    const actions = new ScenarioActions(this.lab, scenario.files);
     if (previous !== null) actions.alerts.takeOverSilences(previous.actions.alerts);
     this.end();
 
@@ -80,8 +87,12 @@ export class ScenarioPlayer {
       timer: setInterval(() => this.tick(), tickMs),
       startedAt: Date.now(),
       tickedAt: Date.now(),
+      pages: [],
+      acting: Promise.resolve(),
       mayEmptyInboxAgain: hasAudience,
     };
+
+    this.played.set(scenario.name, this.playing);
 
     // An audience should see only the scenario's alerts.
     if (hasAudience) this.emptyInbox();
@@ -90,7 +101,9 @@ export class ScenarioPlayer {
   }
 
   /** Passes on what the presenter has asked for, such as the next step. */
-  give(input: Exclude<ScenarioInput, { kind: 'look' | 'acted' | 'slept' }>): Result<void, LabError> {
+  give(
+    input: Exclude<ScenarioInput, { kind: 'look' | 'acted' | 'slept' | 'printed' | 'measured' }>,
+  ): Result<void, LabError> {
     if (this.playing === null) return failure('wrong-state', 'no scenario is running');
     this.play(input);
     return ok(undefined);
@@ -105,6 +118,7 @@ export class ScenarioPlayer {
     if (playing === null) return ok(undefined);
 
     this.end();
+    await playing.acting;
     const healed = heal ? await playing.actions.putBack() : ok(undefined);
 
     // The user's silences come back in any case.
@@ -112,13 +126,24 @@ export class ScenarioPlayer {
     return healed.ok ? silenced : healed;
   }
 
-  /** Faults end with the lab, but silences are stored. */
-  private async leaveBeforeStop({ actions: { alerts } }: Playing): Promise<void> {
-    this.end();
+  /** The HTML of the steps that the scenario's latest run has played. */
+  handout(name: string): Result<string, LabError> {
+    const run = this.played.get(name);
+    if (run === undefined || run.pages.length === 0)
+      return failure('wrong-state', `a handout shows what the lab has done, so play ${name} first`);
+    return ok(handout(run.machine.scenario, run.pages));
+  }
 
-    for (const done of [await alerts.restoreSilences(), await alerts.endOwnSilences()]) {
+  /** Faults end with the lab, but settings, clusters and silences are stored. */
+  private async leaveBeforeStop({ actions, acting }: Playing): Promise<void> {
+    const { alerts } = actions;
+    this.end();
+    await acting;
+    const restored = actions.hasLastingChanges ? await actions.putBack() : ok(undefined);
+
+    for (const done of [restored, await alerts.restoreSilences(), await alerts.endOwnSilences()]) {
       if (done.ok) continue;
-      const message = `the silences are not as they were before the scenario: ${done.error.message}`;
+      const message = `the lab is not as it was before the scenario: ${done.error.message}`;
       this.lab.running?.context.journal.write({ kind: 'trouble', message });
     }
   }
@@ -185,10 +210,16 @@ export class ScenarioPlayer {
   }
 
   private advance(playing: Playing, { machine, action }: Played): void {
+    const isOver = machine.phase === 'fulfilled' || machine.phase === 'failed';
+    const hasJustEnded = isOver && (machine.since !== playing.machine.since || machine.phase !== playing.machine.phase);
     playing.machine = machine;
     this.emptyInboxAfterSetUp(playing);
+
+    const { state } = this.lab.store;
+    if (hasJustEnded || (isOver && playing.pages[machine.step] === undefined))
+      playing.pages[machine.step] = handoutPage(scenarioRun(machine, state), state);
     this.show();
-    if (action !== null) void this.perform(playing, action);
+    if (action !== null) playing.acting = this.perform(playing, action);
   }
 
   /** The first step heals the lab, which sends recoveries. They are removed, unless that step raises alerts too. */
@@ -207,7 +238,9 @@ export class ScenarioPlayer {
   }
 
   private async perform(playing: Playing, action: NonNullable<Played['action']>): Promise<void> {
-    const result = await playing.actions.perform(action);
+    const result = await playing.actions.perform(action, (input) => {
+      if (this.playing === playing) this.play(input);
+    });
     const hasLeftMeanwhile = this.playing !== playing;
     if (hasLeftMeanwhile) return;
 

@@ -3,11 +3,17 @@
  * The plan is a list of scenario items. This module has no side effects.
  */
 import type { LinkFaultState } from '../../contract/state.ts';
-import type { Condition, ScenarioItem } from './scenario-file.ts';
-import { differ, isAbout, type Scene } from './scenario-scene.ts';
+import type { Cluster } from './clusters.ts';
+import type { Condition, ScenarioItem, SetItem } from './scenario-file.ts';
+import { differ, isAbout, isRegrouped, type Scene } from './scenario-scene.ts';
 
 /** The actions that only restoring needs. Scenario files can't have them. */
-export type RestoringAction = { readonly links: readonly LinkFaultState[] } | { readonly resume: 'data' };
+export type RestoringAction =
+  | { readonly links: readonly LinkFaultState[] }
+  | { readonly resume: 'data' }
+  | { readonly clusters: readonly Cluster[] }
+  | { readonly options: readonly SetItem[] }
+  | { readonly undo: 'definitions' };
 type Item = ScenarioItem | RestoringAction;
 type Plan = readonly Item[];
 type Alert = Scene['alerts'][number];
@@ -51,7 +57,7 @@ function canUndo(scene: Scene, now: Scene): boolean {
       .map(({ event, level, isPending }) => `${event} ${level} ${isPending}`)
       .sort();
 
-  if (differ(scene.members, now.members)) return false;
+  if (differ(scene.members, now.members) || isRegrouped(scene, now)) return false;
   if (without(scene.incidents, now.incidents).length > 0) return false;
   return !differ(lessonAlerts(scene), lessonAlerts(now));
 }
@@ -121,14 +127,25 @@ function healEverything(scene: Scene, now: Scene): Plan {
 }
 
 function restoreCluster(scene: Scene, now: Scene): Plan {
-  const plan: Item[] = [];
+  // A member that leaves its cluster loses the handlers, so the definitions are made again after any regrouping.
+  const redefines = differ(scene.definitions ?? [], now.definitions ?? []) || isRegrouped(scene, now);
+  const plan: Item[] = redefines && now.definitions !== undefined ? [{ undo: 'definitions' }] : [];
   for (const name of now.members) if (!scene.members.includes(name)) plan.push({ remove: name });
   for (const name of scene.members) if (!now.members.includes(name)) plan.push({ add: 'member' });
 
+  if (isRegrouped(scene, now)) plan.push({ clusters: scene.clusters });
+  if (differ(scene.options ?? [], now.options ?? [])) plan.push({ options: scene.options ?? [] });
   plan.push({ redundancy: scene.redundancy });
   if (scene.sharing !== undefined) plan.push(scene.sharing);
-  plan.push(wait({ is: 'members-agree' }));
-  return plan;
+  plan.push(...waitUntilAgreed(scene));
+  return redefines ? [...plan, ...(scene.definitions ?? [])] : plan;
+}
+
+function waitUntilAgreed({ clusters, members }: Scene): Plan {
+  if (clusters[0]?.members.length === members.length) return [wait({ is: 'members-agree' })];
+
+  const groups = clusters.filter((cluster) => cluster.members.length > 1);
+  return groups.map((cluster) => wait({ is: 'together', members: [...cluster.members] }));
 }
 
 function restoreTasks({ tasks }: Scene): Plan {

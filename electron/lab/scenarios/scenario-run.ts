@@ -27,6 +27,7 @@ export function scenarioRun(machine: ScenarioMachine, state: HostState): Scenari
     paused: machine.pausedAt !== null,
     topic: scenario.topic,
     isAboutHosts: items.some((action) => 'incident' in action && isSilent(action.incident.kind)),
+    ...exhibitsOf(machine, state),
     explanation: machine.explanation,
     isRestoring: machine.item < machine.restoringCount,
     isDisturbed: phase !== 'acting' && expected !== null && isTouched(expected, sceneOf(state, machine.changes)),
@@ -35,11 +36,45 @@ export function scenarioRun(machine: ScenarioMachine, state: HostState): Scenari
   };
 }
 
+/** What the step shows besides its text. A lesson with lone members is about them, so its map leaves out the others. */
+function exhibitsOf(
+  { scenario, step, terminal, figures, ownMembers }: ScenarioMachine,
+  { members }: HostState,
+): Pick<ScenarioRun, 'terminal' | 'figures' | 'shownMembers'> {
+  const items = scenario.steps[step]?.do ?? [];
+  const kinds = items.flatMap((item) => ('measure' in item ? item.measure.of : []));
+  const measured = figures.filter(({ of }) => kinds.includes(of));
+
+  const hasLone = scenario.steps.some((listed) => listed.do.some((item) => 'lone' in item));
+  const newcomers = members.map(({ name }) => name).filter((name) => !ownMembers.includes(name));
+
+  return {
+    ...(items.some((item) => 'run' in item) && { terminal: Object.values(terminal) }),
+    ...(kinds.length > 0 && { figures: measured.map(({ of, label, values }) => ({ of, label, values })) }),
+    ...(hasLone && newcomers.length > 0 && { shownMembers: newcomers }),
+  };
+}
+
 /**
  * The words that follow "waiting for" in the UI, such as `kapacitor-1 to start`. They are shown while an action runs,
  * which can take several seconds.
  */
 function actionWords(item: LabAction): string {
+  return setUpWords(item) ?? faultWords(item);
+}
+
+function setUpWords(item: LabAction): string | null {
+  if ('run' in item) return `the command on ${item.on}`;
+  if ('lone' in item) return 'new members to start';
+  if ('set' in item || 'options' in item) return 'the members to restart with other options';
+  if ('measure' in item) return `the measurement “${item.as}”`;
+  if ('clusters' in item) return 'members to leave and join';
+  if ('undo' in item) return 'tasks and handlers to be taken back';
+  if ('latency' in item || 'loss' in item) return 'links to change';
+  return null;
+}
+
+function faultWords(item: LabAction): string {
   if ('crash' in item) return `${item.crash} to crash`;
   if ('freeze' in item) return `${item.freeze} to freeze`;
   if ('thaw' in item) return `${item.thaw} to resume`;

@@ -6,11 +6,13 @@ import type { ActiveFault, HostState, LinkFaultState } from '../../contract/stat
 import { inboxModes } from '../../contract/inbox-faults.ts';
 import { incident as incidents, type Incident } from '../../contract/sample-data.ts';
 import { isPaused } from '../../contract/stoppage.ts';
+import { clustersOf, type Cluster } from './clusters.ts';
 import { whyNotSplitOff } from './scenario-condition.ts';
-import type { Condition, ScenarioItem } from './scenario-file.ts';
+import type { Condition, RunItem, ScenarioItem, SetItem } from './scenario-file.ts';
 
 export interface Scene {
   readonly members: readonly string[];
+  readonly clusters: readonly Cluster[];
   readonly redundancy: number;
   /** The members that were down or frozen, each with its process state. */
   readonly down: readonly { readonly name: string; readonly process: 'crashed' | 'frozen' | 'stopped' }[];
@@ -29,6 +31,8 @@ export interface Scene {
   readonly silences: Changes['silences'];
   readonly series: Changes['series'];
   readonly sharing?: Changes['sharing'];
+  readonly options?: Changes['options'];
+  readonly definitions?: Changes['definitions'];
   /** The newest alert for each event ID, including its key and how many times it had been delivered. */
   readonly alerts: readonly EventScene[];
 }
@@ -39,6 +43,9 @@ export interface Changes {
   readonly silences: readonly Extract<ScenarioItem, { silence: unknown }>[];
   readonly series: readonly Extract<ScenarioItem, { series: unknown }>[];
   readonly sharing?: Extract<ScenarioItem, { 'share-script-handlers': unknown }> | undefined;
+  readonly options?: readonly SetItem[] | undefined;
+  /** The commands that have defined, enabled or disabled something. */
+  readonly definitions?: readonly RunItem[] | undefined;
 }
 
 interface EventScene {
@@ -49,7 +56,7 @@ interface EventScene {
   readonly isPending: boolean;
 }
 
-export function sceneOf(state: HostState, { tasks, silences, series, sharing }: Changes): Scene {
+export function sceneOf(state: HostState, changes: Changes): Scene {
   const { members, lab, links, faults, data, alerts } = state;
   const events = new Map<string, EventScene>();
 
@@ -60,6 +67,7 @@ export function sceneOf(state: HostState, { tasks, silences, series, sharing }: 
 
   return {
     members: members.map(({ name }) => name),
+    clusters: clustersOf(members),
     redundancy: lab.plan.redundancy,
     down: members.flatMap(({ name, process }) =>
       process === 'crashed' || process === 'frozen' || process === 'stopped' ? [{ name, process }] : [],
@@ -72,10 +80,7 @@ export function sceneOf(state: HostState, { tasks, silences, series, sharing }: 
     splitOff: members
       .filter(({ name, process }) => process === 'running' && links.length > 0 && whyNotSplitOff(name, state) === null)
       .map(({ name }) => name),
-    tasks,
-    silences,
-    series,
-    sharing,
+    ...changes,
     alerts: [...events.values()],
   };
 }
@@ -107,7 +112,13 @@ export function isAbout(event: string, host: string): boolean {
  * the members' views of each other, because both also change on their own.
  */
 export function isTouched(before: Scene, now: Scene): boolean {
-  return differ(changeableParts(before), changeableParts(now));
+  return differ(changeableParts(before), changeableParts(now)) || isRegrouped(before, now);
+}
+
+/** Ignores the IDs, because a cluster that is built again gets a new one. */
+export function isRegrouped(before: Scene, now: Scene): boolean {
+  const groups = ({ clusters }: Scene) => clusters.map(({ members }) => members);
+  return differ(groups(before), groups(now));
 }
 
 function changeableParts({ members, redundancy, down, links, inbox, memberFaults, isDataPaused, incidents }: Scene) {
@@ -136,6 +147,7 @@ export function withAsked(expected: Scene, now: Scene, items: readonly ScenarioI
     ...expected,
     down,
     links: asked.links || areLinksHealed ? now.links : expected.links,
+    clusters: asked.regrouping ? now.clusters : expected.clusters,
     incidents: asked.incident ? now.incidents : expected.incidents,
   };
 }
@@ -150,6 +162,8 @@ interface Asked {
   readonly healing: boolean;
   /** To begin or end an incident: the step does nothing, and waits for an alert. */
   readonly incident: boolean;
+  /** To join or remove members: the step waits until some are together or alone. */
+  readonly regrouping: boolean;
 }
 
 function whatIsAsked(items: readonly ScenarioItem[]): Asked {
@@ -164,6 +178,7 @@ function whatIsAsked(items: readonly ScenarioItem[]): Asked {
     members,
     links: members.length > 0 && waitsForViews,
     healing: onlyWaits && waits.some(({ is }) => is === 'members-agree'),
+    regrouping: waits.some(({ is }) => is === 'alone' || is === 'together' || is === 'members-agree'),
     incident: onlyWaits && waits.some((wait) => 'event' in wait),
   };
 }

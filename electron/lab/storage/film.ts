@@ -2,6 +2,8 @@
  * Reads a film: the states, observations and log lines with which the page replays up to an hour of a lab's past. It
  * comes from the journal and the members' logs, in the format of contract/film.ts.
  */
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { withDifference } from '../../contract/difference.ts';
 import { filmLine, filmMs, type FilmEntry } from '../../contract/film.ts';
 import type { LogLine } from '../../contract/notices.ts';
@@ -40,7 +42,10 @@ export function followFilm(
   since: number | null,
   listener: (text: string) => void,
 ): () => void {
-  const logs = members.map(({ name }) => ({ member: name, file: labFiles.memberLog(dir, name) }));
+  const logs = [
+    ...members.map(({ name }) => ({ member: name, file: labFiles.memberLog(dir, name) })),
+    ...removedLogs(dir, members),
+  ];
   /** New lines that arrive while the film is still loading. */
   const pending: string[] = [];
   let isRead = false;
@@ -80,6 +85,17 @@ export function followFilm(
     listeners.journal.delete(onJournal);
     listeners.log.delete(onLog);
   };
+}
+
+/** A removed member's folder stays in the lab. It moves to `removed/NAME-TIME` when a new member gets its name. */
+function removedLogs(dir: string, members: Plan['members']): FilmSources['logs'] {
+  const logsIn = (folder: string, nameOf: (entry: string) => string): FilmSources['logs'] =>
+    (existsSync(folder) ? readdirSync(folder) : [])
+      .map((entry) => ({ member: nameOf(entry), file: labFiles.memberLog(folder, entry) }))
+      .filter(({ file }) => existsSync(file));
+
+  const inPlace = logsIn(dir, (entry) => entry).filter(({ member }) => members.every(({ name }) => name !== member));
+  return [...inPlace, ...logsIn(join(dir, 'removed'), (entry) => entry.slice(0, entry.lastIndexOf('-')))];
 }
 
 const chunkLength = 256 * 1024;

@@ -138,8 +138,8 @@ export class Journal {
 
   private writeState(shown: HostState): void {
     // Leave out `commands`, because command lines may contain passwords. Each command is recorded separately when it
-    // finishes.
-    const state: HostState = { ...shown, commands: [] };
+    // finishes. Leave out the scenario, because films are shared, and it has the speaker notes.
+    const state: HostState = { ...shown, commands: [], scenario: null };
     const { written } = this;
     this.written = state;
 

@@ -24,6 +24,7 @@ export const labFiles = {
   exercise: (dir: string) => join(dir, 'exercise.json'),
   ruleChanges: (dir: string) => join(dir, 'rule-changes.json'),
   memberConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf'),
+  previousConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf.previous'),
   memberLog: (dir: string, name: string) => join(dir, name, 'kapacitord.log'),
   bin: (dir: string) => join(dir, 'bin'),
   hostLog: (dir: string) => join(dir, 'host.log'),

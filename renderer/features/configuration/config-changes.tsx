@@ -11,7 +11,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { TextDiffView, textDiff } from '../../ui/text-diff.tsx';
 import { tomlLanguage } from './config-language.ts';
-import type { Apply } from './use-apply.ts';
+import { useApply, type Apply } from './use-apply.ts';
 
 /**
  * Shows, below the editor, what would change if the edited configuration were applied now. Hidden while there is
@@ -35,7 +35,8 @@ export function ConfigChanges({
 }): ReactElement | null {
   const { added, removed } = useMemo(() => textDiff(running, text), [running, text]);
   const changes = useMemo(() => tomlChanges(running, text), [running, text]);
-  const wait = progress?.wait;
+  const { endWait } = useApply();
+  const waitsFor = progress?.waitsFor ?? null;
   if (running === text && progress === null) return null;
   return (
     <section
@@ -50,7 +51,7 @@ export function ConfigChanges({
           {progress !== null ? (
             <>
               <StatusGlyph of="starting" size={12} />
-              {wait === undefined ? 'Restarting' : 'Next is'} {progress.name}
+              {waitsFor === null ? 'Restarting' : 'Next is'} {progress.name}
               {progress.count > 1 && `, ${progress.done + 1} of ${progress.count}`}
             </>
           ) : (
@@ -68,11 +69,11 @@ export function ConfigChanges({
           )}
         </span>
       </div>
-      {wait !== undefined && (
+      {waitsFor !== null && (
         <div className="flex shrink-0 flex-wrap items-center gap-2 pr-3.5 pb-2.5 pl-5">
-          <span className="mr-auto text-ink-2">Waiting until {wait.member} is ready.</span>
-          <Button onClick={() => wait.end(true)}>Don’t wait</Button>
-          <Button onClick={() => wait.end(false)}>Stop here</Button>
+          <span className="mr-auto text-ink-2">Waiting until {waitsFor} is ready.</span>
+          <Button onClick={() => endWait(true)}>Don’t wait</Button>
+          <Button onClick={() => endWait(false)}>Stop here</Button>
         </div>
       )}
       <TextDiffView

@@ -25,6 +25,8 @@ async function write(lab: RenderedLab, before: string, now: string): Promise<voi
 const inspector = () => screen.getByRole('complementary', { name: 'Inspector' });
 const apply = () => screen.getByRole('button', { name: 'Save and restart kapacitor-1' });
 const commands = ({ host }: RenderedLab): readonly string[] => host.cluster.state.commands.map(({ line }) => line);
+const saves = (lab: RenderedLab): number =>
+  commands(lab).filter((line) => line.startsWith('kapacitor-lab config')).length;
 
 test('explains the option at the cursor: meaning, value, source, other members and price', async () => {
   const lab = await configuration();
@@ -70,7 +72,7 @@ test.each([
   await write(lab, before, now);
   fireEvent.keyDown(editor().contentDOM, { key: 's', ctrlKey: true });
   await lab.pass(300);
-  expect(lab.asked().filter((name) => name === 'config.apply')).toHaveLength(members);
+  expect(saves(lab)).toBe(members);
 });
 
 test('the next member restarts only when the previous one is ready, and the user can stop there', async () => {
@@ -79,7 +81,7 @@ test('the next member restarts only when the previous one is ready, and the user
     const member = lab.feed.live.getState().host.members[index];
     lab.host.cluster.set({ part: 'member', value: { ...member, report: { ...member.report, isReady } } });
   };
-  const restarted = async () => (await lab.pass(100), lab.asked().filter((name) => name === 'config.apply').length);
+  const restarted = async () => (await lab.pass(100), saves(lab));
   await write(lab, 'redundancy = 2', 'redundancy = 3');
   setReady(0, false);
   setReady(1, false);
@@ -182,9 +184,24 @@ test('the switch Share tasks sets the option on every member, and takes it away 
     fireEvent.click(screen.getByLabelText('Share tasks'));
     await lab.pass(300);
     const isInFile = editor().state.doc.toString().includes('share-tasks = true');
-    const restarts = lab.asked().filter((name) => name === 'config.apply').length;
+    const restarts = saves(lab);
     return [screen.getByLabelText('Share tasks').getAttribute('aria-checked'), isInFile, restarts];
   };
   expect(await toggled()).toEqual(['true', true, 3]);
   expect(await toggled()).toEqual(['false', false, 6]);
+});
+
+test('a mistyped key is marked at its line, and is saved only after a question', async () => {
+  const lab = await configuration();
+  await write(lab, 'redundancy = 2', 'redundancy = 2\ndelay-per-membr = "1s"');
+  expect(editor().dom.textContent).toContain('did you mean "delay-per-member"?');
+
+  fireEvent.click(apply());
+  await lab.pass(300);
+  expect(screen.getByRole('alertdialog').textContent).toMatch(/Line \d+: unknown key "delay-per-membr"/);
+  expect(saves(lab)).toBe(0);
+
+  fireEvent.click(screen.getByText('Save anyway'));
+  await lab.pass(300);
+  expect(saves(lab)).toBe(1);
 });

@@ -1,5 +1,5 @@
 /** The editor for each member's kapacitor.conf, with an explanation of the option at the cursor. */
-import { ListChecks, PanelRightOpen, RotateCw } from 'lucide-react';
+import { ListChecks, PanelRightOpen, RotateCw, Undo2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import { tomlChanges } from '../../../member/base/config/toml-text.ts';
@@ -20,6 +20,7 @@ import { MemberChoice } from './member-choice.tsx';
 import { ShareTasksSwitch } from './share-tasks-switch.tsx';
 import { sameChanges, useApply } from './use-apply.ts';
 import { useCheck } from './use-check.ts';
+import { useCheckedSave } from './use-checked-save.tsx';
 
 export default function ConfigurationScreen(): ReactElement {
   const members = useMemberNames();
@@ -141,17 +142,17 @@ function MemberConfig({ name, config, configs, choice }: MemberConfigProps): Rea
   const isInspectorOpen = useInspectorOpen();
   const canChange = useCanChange();
   const all = [...configs].flatMap(([other, { value }]) => (value === null ? [] : [{ name: other, text: value.file }]));
-  const isReady =
-    canChange && text !== config.running && check !== null && check.problem === null && apply.progress === null;
-  const applyOne = async (): Promise<void> => {
-    await apply.run([{ name, text }]);
-  };
-  const applyAll = async (): Promise<void> => {
-    await apply.run(
-      sameChanges(config.running, text, all).map((other) => (other.name === name ? { name, text } : other)),
-    );
-  };
-  const isForAll = all.length > 1 && changesClusterOption(config.running, text);
+  // A member that is down has a file that it doesn't run with, so going back to the running text is a change too.
+  const isChanged = text !== config.running || text !== config.file;
+  const { previous = config.file } = config;
+  const { checked, question } = useCheckedSave(name, text);
+  const isReady = canChange && isChanged && check !== null && check.problem === null && apply.progress === null;
+  const applyOne = checked(() => apply.run([{ name, text }]));
+  const before = text === config.running ? config.file : config.running;
+  const applyAll = checked(() =>
+    apply.run(sameChanges(before, text, all).map((other) => (other.name === name ? { name, text } : other))),
+  );
+  const isForAll = all.length > 1 && changesClusterOption(before, text);
   const applyMain = isForAll ? applyAll : applyOne;
   return (
     <>
@@ -165,6 +166,18 @@ function MemberConfig({ name, config, configs, choice }: MemberConfigProps): Rea
         }
         actions={
           <>
+            {canChange && text === config.file && previous !== text && (
+              <Button
+                look="ghost"
+                icon={Undo2}
+                bare={isNarrow}
+                aria-label="Revert"
+                title="Show the file as it was before the last save"
+                onClick={() => edit(previous)}
+              >
+                {isNarrow ? null : 'Revert'}
+              </Button>
+            )}
             {text === config.file ? (
               <ShareTasksSwitch configs={configs} />
             ) : (
@@ -190,6 +203,7 @@ function MemberConfig({ name, config, configs, choice }: MemberConfigProps): Rea
           </>
         }
       />
+      {question}
       <ConfigEditor
         name={name}
         text={text}

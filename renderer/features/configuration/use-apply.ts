@@ -1,8 +1,8 @@
-/**
- * Applies new configurations to members one at a time. Each member must be ready again before the next one restarts.
- */
+/** Asks the host to give members new configurations, one at a time, and shows how that goes. */
 import { CircleX, RotateCw } from 'lucide-react';
-import { create } from 'zustand';
+import type { NewConfig } from '../../../electron/contract/config-turns.ts';
+import type { AppliedInTurn } from '../../../electron/contract/configuration.ts';
+import type { Lab } from '../../../electron/contract/state.ts';
 import { tomlChanges, withTomlChange } from '../../../member/base/config/toml-text.ts';
 import { configFile } from './use-configs.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
@@ -10,102 +10,46 @@ import { draftSaved } from '../../shared/app/drafts.ts';
 import { useHost, useLab } from '../../shared/app/lab-context.tsx';
 import { inWords, listed } from '../../state/selectors/words.ts';
 import { showNote } from '../../ui/toasts.tsx';
-import type { Feed } from '../../state/store.ts';
-import { hasAnswered } from '../../state/selectors/sides.ts';
-
-export interface NewConfig {
-  readonly name: string;
-  readonly text: string;
-}
-
-interface Progress {
-  /** The member that is restarting, or whose turn is next. */
-  readonly name: string;
-  readonly done: number;
-  readonly count: number;
-  /** Present while the previous member is not ready. A long window can take hours to fill, so the user may end the wait. */
-  readonly wait?: { readonly member: string; readonly end: (goesOn: boolean) => void };
-}
-
-/** By lab. The restarts go on while another screen is shown. */
-const useProgress = create<Readonly<Record<string, Progress | null>>>(() => ({}));
 
 export interface Apply {
   /** Null while nothing is being applied. */
-  readonly progress: Progress | null;
-  /**
-   * Applies the configurations, stopping at the first failure. Returns the members that now run with their new file.
-   */
-  readonly run: (configs: readonly NewConfig[]) => Promise<readonly string[]>;
+  readonly progress: NonNullable<Lab['saving']> | null;
+  readonly endWait: (goesOn: boolean) => void;
+  /** Applies the configurations, stopping at the first failure. */
+  readonly run: (configs: readonly NewConfig[]) => Promise<void>;
 }
 
+const failureLook = { icon: CircleX, tone: 'bad', durationMs: 20_000 } as const;
+
 export function useApply(): Apply {
-  const { bridge, feed } = useLab();
-  const lab = useHost((host) => host.lab.plan.name);
-  const progress = useProgress((labs) => labs[lab] ?? null);
-  const setProgress = (next: Progress | null): void => useProgress.setState({ [lab]: next });
+  const { bridge } = useLab();
   return {
-    progress,
+    progress: useHost((host) => host.lab.saving ?? null),
+    endWait: (goesOn) => void bridge.request('config.endWait', { goesOn }),
     async run(configs) {
-      const done: string[] = [];
-      const stopped: string[] = [];
-      for (const { name, text } of configs) {
-        const turn = { name, done: done.length, count: configs.length };
-        const previous = done.findLast((member) => !stopped.includes(member));
-        if (previous !== undefined && !(await untilReady(feed, previous, (wait) => setProgress({ ...turn, wait })))) {
-          showNote({ title: `Saved only on ${listed(done)}.`, text: 'The other members keep their old settings.' });
-          break;
-        }
-        setProgress(turn);
-        const answer = await bridge.request('config.apply', { name, text });
-        readAgain();
-        if (!answer.ok) {
-          showNote({
-            title: `${name} did not accept the new file.`,
-            original: answer.error.message,
-            text:
-              done.length === 0
-                ? 'Nothing else was changed.'
-                : `${listed(done)} already ${done.length === 1 ? 'has' : 'have'} the new file.`,
-            icon: CircleX,
-            tone: 'bad',
-            durationMs: 20_000,
-          });
-          break;
-        }
-        draftSaved(configFile(name), text);
-        done.push(name);
-        if (!answer.value.isRunning) stopped.push(name);
-      }
-      setProgress(null);
-      if (done.length === configs.length && done.length > 0)
-        showNote({ title: appliedWords(done, stopped), icon: RotateCw, durationMs: 4_000 });
-      return done;
+      const answer = await bridge.request('config.applyInTurn', [...configs]);
+      readAgain();
+      if (!answer.ok) return showNote({ title: 'Could not save.', original: answer.error.message, ...failureLook });
+
+      for (const { name, text } of configs) if (answer.value.done.includes(name)) draftSaved(configFile(name), text);
+      tellOutcome(answer.value, configs.length);
     },
   };
 }
 
-/** Resolves with false if the member goes down, or if the user gives up. */
-function untilReady(
-  { live }: Feed,
-  member: string,
-  show: (wait: NonNullable<Progress['wait']>) => void,
-): Promise<boolean> {
-  return new Promise((resolve) => {
-    const end = (goesOn: boolean): void => {
-      unsubscribe();
-      resolve(goesOn);
-    };
-    const look = (): void => {
-      const shown = live.getState().host?.members.find(({ name }) => name === member);
-      if (shown?.process !== 'running' && shown?.process !== 'starting') end(false);
-      // An original never gives a report, and has nothing to catch up on.
-      else if (hasAnswered(shown) && shown.report !== null && shown.report?.isReady !== false) end(true);
-    };
-    const unsubscribe = live.subscribe(look);
-    show({ member, end });
-    look();
-  });
+function tellOutcome({ done, stopped, refusal }: AppliedInTurn, count: number): void {
+  if (refusal !== null) {
+    const verb = done.length === 1 ? 'has' : 'have';
+    const text = done.length === 0 ? 'Nothing else was changed.' : `${listed(done)} already ${verb} the new file.`;
+    showNote({
+      title: `${refusal.name} did not accept the new file.`,
+      original: refusal.message,
+      text,
+      ...failureLook,
+    });
+  } else if (done.length < count)
+    showNote({ title: `Saved only on ${listed(done)}.`, text: 'The other members keep their old settings.' });
+  else if (count > 0) showNote({ title: appliedWords(done, stopped), icon: RotateCw, durationMs: 4_000 });
 }
 
 function appliedWords(names: readonly string[], stopped: readonly string[]): string {

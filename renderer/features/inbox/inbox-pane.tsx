@@ -14,7 +14,7 @@ import { handlerIcon } from '../../shared/icons/handler-icons.ts';
 import { gridIn, HeldGrid, useHeldRows } from '../../shared/screen-parts/held-grid.tsx';
 import { Cell, HeadCell, RowGrid } from '../../shared/screen-parts/row-grid.tsx';
 import { Time } from '../../shared/text/time.tsx';
-import { dayAndTime, duration } from '../../state/selectors/words.ts';
+import { counted, dayAndTime, duration } from '../../state/selectors/words.ts';
 import { Button, SwitchButton } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { copyText } from '../../ui/clipboard.ts';
@@ -31,6 +31,26 @@ import { OutsideTargets } from './outside-targets.tsx';
 const newMs = 15_000;
 
 export function InboxPane(): ReactElement {
+  const actions = useActions();
+  const hidden = useHost((host) => host.lab.hiddenDeliveries ?? 0);
+  return (
+    <div className="flex h-full flex-col">
+      {hidden > 0 && (
+        <p className="flex h-8 shrink-0 items-center gap-2 border-b border-line-1 px-3.5 text-xs text-ink-2">
+          {counted(hidden, 'earlier delivery is', 'earlier deliveries are')} hidden.
+          <Button look="ghost" className="h-6 text-xs" onClick={() => actions.showWholeInbox().then(readAgain)}>
+            Show all
+          </Button>
+        </p>
+      )}
+      <div className="min-h-0 flex-1">
+        <Content />
+      </div>
+    </div>
+  );
+}
+
+function Content(): ReactElement {
   const { deliveries, error } = useInbox();
   if (deliveries === null && error !== null)
     return <ErrorPanel title="The inbox could not be read." original={error} onRetry={readAgain} />;

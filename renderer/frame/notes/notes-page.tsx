@@ -10,6 +10,7 @@ import { LabProvider, useWorld, type LabHandle } from '../../shared/app/lab-cont
 import { LeaveDialog } from '../../shared/lesson-player/leave-dialog.tsx';
 import { usePlayer, WaitLine } from '../../shared/lesson-player/player-card.tsx';
 import { RunScenario } from '../../shared/lesson-player/run-scenario.tsx';
+import { SlideText } from '../../shared/lesson-player/slide-text.tsx';
 import { LostBanner } from '../../shared/screen-parts/lost-banner.tsx';
 import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -69,7 +70,7 @@ function StepNotes({ run }: { readonly run: ScenarioRun }): ReactElement {
           {step?.notes === '' ? 'This step has no notes.' : step?.notes}
         </p>
         <h2 className="mt-7 text-xs font-semibold text-ink-3">What the audience sees</h2>
-        <p className="mt-1 max-w-[640px] text-ink-2">{step?.text}</p>
+        <SlideText className="mt-1 max-w-[640px] text-ink-2" text={step?.text ?? ''} />
         {next !== undefined && (
           <>
             <h2 className="mt-5 text-xs font-semibold text-ink-3">Next</h2>

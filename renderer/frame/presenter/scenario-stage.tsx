@@ -1,9 +1,12 @@
 /** The presentation of a running scenario: the step’s text beside the map, and the player’s buttons below. */
 import { Pause, Play, RotateCcw, StepBack, X } from 'lucide-react';
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
 import { RaiseButton } from '../../features/topology/raise-button.tsx';
 import { useSession } from '../../shared/app/session.ts';
+import { Figures, LessonTerminal } from '../../shared/lesson-player/exhibits.tsx';
+import { HandoutButton } from '../../shared/lesson-player/handout-button.tsx';
+import { SlideText, Unbroken } from '../../shared/lesson-player/slide-text.tsx';
 import { LastPage, Racks } from '../../shared/lesson-player/host-scene.tsx';
 import { LeaveDialog } from '../../shared/lesson-player/leave-dialog.tsx';
 import { NotesButton } from '../../shared/lesson-player/notes-button.tsx';
@@ -25,6 +28,9 @@ interface ScenarioStageProps extends StageProps {
   readonly isLow: boolean;
 }
 
+/** The table of `member list` needs the slide's whole width, so the map above it has less room. */
+const mapZoomWithTerminal = 0.7;
+
 export function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProps): ReactElement {
   const look = stageLook({ isSmall, isTall });
   const hasSwitches = useSession((state) => state.areFaultsOnStage);
@@ -36,6 +42,8 @@ export function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProp
 
   // A lesson about the monitored hosts shows their racks and the last page, instead of its list of steps.
   const { isAboutHosts = false } = run;
+  const hasTerminal = run.terminal !== undefined && !hasSwitches;
+  const hasSteps = !isLow && !isAboutHosts && !hasTerminal && run.figures === undefined;
 
   return (
     <div role="application" aria-label="Scenario player" className={`flex min-h-0 flex-1 flex-col ${look.page}`}>
@@ -57,12 +65,17 @@ export function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProp
           <h1 className={`text-balance ${look.title}`}>
             <Unbroken text={title} />
           </h1>
-          <p className={`text-balance text-ink-2 ${look.body}`}>
-            {text === null ? <LiveSentence /> : <Unbroken text={text} />}
-          </p>
+          {text === null ? (
+            <p className={`text-balance text-ink-2 ${look.body}`}>
+              <LiveSentence />
+            </p>
+          ) : (
+            <SlideText text={text} className={`text-balance text-ink-2 ${look.body}`} />
+          )}
+          <Figures run={run} className={isSmall ? 'mt-4 text-[18px] leading-7' : 'mt-5 text-[22px] leading-9'} />
           <Explanation run={run} className="text-[18px] leading-[26px] font-[550]" />
           {isAboutHosts && <LastPage size={isSmall ? 18 : 22} className="mt-5" />}
-          {!isLow && !isAboutHosts && (
+          {hasSteps && (
             <ol aria-label="Steps" className={isSmall ? 'mt-[18px]' : 'mt-[30px]'}>
               {run.steps.map((step, index) => (
                 <StepRow key={step.title} step={step} isCurrent={index === run.current} isSmall={isSmall || !isTall} />
@@ -70,33 +83,21 @@ export function ScenarioStage({ run, isSmall, isTall, isLow }: ScenarioStageProp
             </ol>
           )}
         </div>
-        <div className="flex min-w-0 flex-1 flex-col">
+        <div className="flex min-w-0 flex-1 flex-col" style={hasTerminal ? { zoom: mapZoomWithTerminal } : undefined}>
           {isAboutHosts && <Racks size={isSmall || !isTall ? 17 : 20} className="mt-3 mb-1" />}
           <StageMap isSmall={isSmall} />
         </div>
       </div>
+      {hasTerminal && (
+        <LessonTerminal
+          run={run}
+          className={`mb-3 h-[40%] shrink-0 rounded-[14px] px-4 py-2 whitespace-pre-wrap ${look.terminal}`}
+        />
+      )}
       <PlayerBar run={run} player={player} hasSwitches={hasSwitches} />
       <LeaveDialog isOpen={player.isLeaving} onClose={player.stay} />
     </div>
   );
-}
-
-/** Matches a name such as kapacitor-1, or a time such as 2 s. */
-const nameOrTime = /((?<!\S)\S[^\s-]*-\S+|(?<![\d.])[\d.]+ (?:ms|s|min)\b)/;
-
-/** Keeps each name and each time on one line. */
-function Unbroken({ text }: { readonly text: string }): ReactNode {
-  return text.split(nameOrTime).map((part, index) => {
-    // `split` puts what the pattern has captured at the odd places.
-    const isMatch = index % 2 === 1;
-    if (!isMatch) return part;
-
-    return (
-      <span key={index} className="whitespace-nowrap">
-        {part}
-      </span>
-    );
-  });
 }
 
 interface PlayerBarProps {
@@ -113,6 +114,7 @@ function PlayerBar({ run, player, hasSwitches }: PlayerBarProps): ReactElement {
       {hasSwitches ? <RaiseButton isLarge /> : <WaitLine run={run} isLarge />}
       <LiveRemedy />
       <span className="ml-auto" />
+      <HandoutButton run={run} isLarge />
       <Button
         large
         bare

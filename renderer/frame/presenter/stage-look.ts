@@ -8,7 +8,7 @@ export interface StageProps {
 }
 
 /** CSS classes for the parts of a slide. */
-type StageLook = Readonly<Record<'page' | 'text' | 'title' | 'body' | 'story', string>>;
+type StageLook = Readonly<Record<'page' | 'text' | 'title' | 'body' | 'story' | 'terminal', string>>;
 
 const smallLook: StageLook = {
   page: 'px-9 pt-6 pb-5',
@@ -16,6 +16,7 @@ const smallLook: StageLook = {
   title: 'text-[32px] leading-[38px] font-semibold tracking-[-.03em]',
   body: 'mt-3.5 text-[18px] leading-[26px]',
   story: 'text-[22px] leading-[30px]',
+  terminal: 'text-[14px] leading-[19px]',
 };
 
 /** The CSS classes for presenter mode. The text, including its margins, takes up about 40% of the screen. */
@@ -28,5 +29,6 @@ export function stageLook({ isSmall, isTall }: StageProps): StageLook {
     title: 'text-stage font-semibold tracking-[-.032em]',
     body: 'mt-5 text-[22px] leading-[33px]',
     story: 'text-[32px] leading-[42px]',
+    terminal: isTall ? 'text-[17px] leading-6' : 'text-[17px] leading-[21px]',
   };
 }

@@ -5,11 +5,12 @@
 import { useRef, useState, type ReactElement, type ReactNode } from 'react';
 import { useMarkedMember } from '../../features/topology/faults/use-marked-member.ts';
 import { DragHint, DragMarks } from '../../features/topology/map/drag-marks.tsx';
-import { HealthyLinks } from '../../features/topology/map/link-summaries.tsx';
+import { HealthyLinks, RowFaults } from '../../features/topology/map/link-summaries.tsx';
 import { MapLinks } from '../../features/topology/map/map-links.tsx';
 import { useMapMenu } from '../../features/topology/map/map-menu.tsx';
 import { Sides } from '../../features/topology/map/partition-sides.tsx';
 import { pageToMap, useFaultDrag } from '../../features/topology/map/use-fault-drag.ts';
+import { needsFaultLine } from '../../features/topology/map/use-shown-links.ts';
 import { useSession } from '../../shared/app/session.ts';
 import { DeliveryLines } from '../../shared/map/delivery-lines.tsx';
 import { MapLabel } from '../../shared/map/map-labels.tsx';
@@ -56,8 +57,8 @@ function SizedMap({ size, isSmall }: { readonly size: Size; readonly isSmall: bo
   const { members, links, places, scene } = model;
   const isFew = members.length <= fewMembers;
 
-  // A larger cluster shows only its faulty links, and only the circle has room for them.
-  const shownLinks = links.filter((link) => isFew || (link.hasFault && places.kind === 'circle'));
+  // A larger cluster shows only its faulty links.
+  const shownLinks = links.filter((link) => isFew || needsFaultLine(link, places));
   const dragged = drag.active?.kind === 'member' ? drag.active : null;
 
   return (
@@ -66,6 +67,7 @@ function SizedMap({ size, isSmall }: { readonly size: Size; readonly isSmall: bo
         <PictureDefs id="stage" />
         <Sides model={model} isLarge />
         <HealthyLinks model={model} />
+        <RowFaults model={model} />
         <MapLinks
           model={model}
           links={shownLinks}

@@ -102,6 +102,8 @@ export interface Actions {
   /** Sets whether alerts bound for external targets are redirected to the inbox. */
   readonly catchAlerts: (isOn: boolean) => Promise<void>;
   readonly emptyInbox: () => Promise<void>;
+  readonly showWholeInbox: () => Promise<void>;
+  readonly saveHandout: (name: string) => Promise<void>;
   /** Resolves with false if the lab has refused. */
   readonly startScenario: (name: string) => Promise<boolean>;
   readonly scenarioStep: (step: 'scenario.next' | 'scenario.back' | 'scenario.repeat') => Promise<void>;
@@ -287,6 +289,7 @@ type LabActions = Pick<
   | 'testAlert'
   | 'catchAlerts'
   | 'emptyInbox'
+  | 'showWholeInbox'
 >;
 
 /** On the map, the headline already says why an incident raises no alert. */
@@ -329,6 +332,7 @@ function labActions({ ask, host: state }: Tools): LabActions {
       };
       showNote({ title: 'Inbox emptied.', icon: Eraser, actions: [{ label: 'Undo', run: () => void undo() }] });
     },
+    showWholeInbox: async () => void (await ask('inbox.showAll', null, 'Could not show the earlier deliveries.')),
     startLab: async () => (await ask('lab.start', null, 'Could not start the lab.')) !== null,
     planLab: async () => void (await ask('lab.plan', { freshPorts: true }, 'Could not choose other ports.')),
     cancelStart: async () => void (await ask('lab.cancel', null, 'Could not cancel startup.')),
@@ -517,13 +521,23 @@ async function healMember({ host, changeFault }: Tools, name: string): Promise<v
   }
 }
 
-type ScenarioActions = Pick<Actions, 'startScenario' | 'scenarioStep' | 'pauseScenario' | 'leaveScenario'>;
+type ScenarioActions = Pick<
+  Actions,
+  'startScenario' | 'scenarioStep' | 'pauseScenario' | 'leaveScenario' | 'saveHandout'
+>;
 
-function scenarioActions({ ask }: Tools): ScenarioActions {
+function scenarioActions({ ask, host }: Tools): ScenarioActions {
   const stuck = 'Could not continue the scenario.';
   return {
+    saveHandout: async (name) => {
+      const made = await ask('scenario.handout', { name }, 'Could not make the handout.');
+      if (made !== null) download(`${name}-handout.html`, made.value.html);
+    },
     startScenario: async (name) => {
+      const hadDeliveries = host().lab.deliveries > 0;
       if ((await ask('scenario.start', { name }, 'Could not start the scenario.')) === null) return false;
+      if (hadDeliveries)
+        showNote({ title: 'Earlier deliveries are hidden. The Inbox can show them again.', durationMs: shortNoteMs });
       // Close the inspector to make room for the scenario player.
       const { panes, isInspectorAside } = session.getState();
       session.setState({

@@ -7,8 +7,9 @@ const parsed = (folder: string) =>
   readdirSync(`resources/${folder}`).map((file) => parse(readFileSync(`resources/${folder}/${file}`, 'utf8')));
 
 test('the course begins with Failover, and has every lesson and exercise as its file describes it', () => {
-  expect(courseRows.slice(0, 3).map(({ title }) => title)).toEqual([
+  expect(courseRows.slice(0, 4).map(({ title }) => title)).toEqual([
     'Failover',
+    'Build a cluster',
     'Build your first cluster',
     'A member joins',
   ]);
@@ -26,7 +27,7 @@ test('the course begins with Failover, and has every lesson and exercise as its 
 test('the next item is the following one that is not done, and then one that was skipped', () => {
   const keys = courseRows.map(({ key }) => key);
 
-  expect(nextCourseRow(keys[1], []).title).toBe('A member joins');
+  expect(nextCourseRow(keys[2], []).title).toBe('A member joins');
   expect(nextCourseRow(keys[1], keys.slice(2)).title).toBe('Failover');
   expect(nextCourseRow(keys[1], keys)).toBeUndefined();
   expect(nextCourseRow("a trainer's own exercise", [])).toBeUndefined();

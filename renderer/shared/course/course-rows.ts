@@ -40,7 +40,7 @@ export function shippedLesson(name: string): Lesson | undefined {
 /** Failover comes first, because it needs no typing. */
 const opening = 'failover';
 /** For each exercise, the lesson that prepares for it. */
-const preparedBy = [opening, 'join', 'inline', 'redundancy'];
+const preparedBy = ['build', 'join', 'inline', 'redundancy'];
 
 export const courseRows: readonly CourseRow[] = lessons
   .toSorted((a, b) => Number(b.lesson.name === opening) - Number(a.lesson.name === opening))

@@ -17,6 +17,9 @@ import { isOnSwitch, isTyping } from '../app/keys.ts';
 import { useHost } from '../app/lab-context.tsx';
 import { session, useSession } from '../app/session.ts';
 import { useActions } from '../app/use-actions.tsx';
+import { Figures, LessonTerminal } from './exhibits.tsx';
+import { HandoutButton } from './handout-button.tsx';
+import { SlideText } from './slide-text.tsx';
 import { LastPage, Racks } from './host-scene.tsx';
 import { LeaveDialog } from './leave-dialog.tsx';
 import { NotesButton } from './notes-button.tsx';
@@ -105,9 +108,15 @@ function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
       <StepDots run={run} />
       <div className={classes('px-4 pb-3', isSlim ? 'col-1 row-[1/4] border-r border-line-2 pt-3' : 'pt-1')}>
         <h2 className="text-lg font-semibold tracking-[-.016em]">{title}</h2>
-        <p className="mt-1 text-ink-2">{text ?? 'The sentence above the map says what is happening now.'}</p>
+        <SlideText
+          className="mt-1 text-ink-2"
+          text={text ?? 'The sentence above the map says what is happening now.'}
+        />
+        <LessonTerminal run={run} className="mt-2 max-h-44 rounded-md p-2 text-2xs whitespace-pre empty:hidden" />
+        <Figures run={run} className="mt-2" />
         <Explanation run={run} className="text-xs" />
         <WaitLine run={run} />
+        <HandoutButton run={run} />
         {run.isAboutHosts === true && !isSlim && (
           <>
             <Racks size={12} className="mt-3" />
