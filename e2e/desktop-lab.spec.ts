@@ -77,6 +77,7 @@ test('a diagonal cut shows, and the past has a member that was removed', async (
   await past.enter();
   await past.goTo(before);
   await expect(ring).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Dock' }).getByText('kapacitor-4', { exact: true })).toBeAttached();
 });
 
 test("a lesson hides the inbox's deliveries only until the user asks for them", async ({ start, home }) => {

@@ -52,7 +52,9 @@ export function projectCalls(lab: Lab): CallGroup<'project'> {
       const api = member === undefined ? null : retryingClient(ownerUrl(lab.plan, member.api));
       const all = await readAll(api?.ok === true ? api.value : undefined);
       const [tests, inbox] = [withTests ? await testsOf(lab) : null, inboxUrl(lab.plan)];
-      const tested = tests?.files.flatMap(({ uses }) => uses.map((path) => parse(path).name)) ?? [];
+      // Every lab's folder has the samples with their tests, which are not the user's.
+      const ownTests = tests?.files.filter(({ path }) => lab.project.state !== null || !path.startsWith('samples/'));
+      const tested = ownTests?.flatMap(({ uses }) => uses.map((path) => parse(path).name)) ?? [];
       const own = withSamples
         ? all
         : await withoutUntouchedSamples(all, await readSamples(lab.programs.resources, inbox), tested);

@@ -43,19 +43,20 @@ export function InboxPane(): ReactElement {
           </Button>
         </p>
       )}
-      <div className="min-h-0 flex-1">
-        <Content />
+      <div className="min-h-0 flex-1 overflow-hidden">
+        <Content hasHidden={hidden > 0} />
       </div>
     </div>
   );
 }
 
-function Content(): ReactElement {
+function Content({ hasHidden }: { readonly hasHidden: boolean }): ReactElement {
   const { deliveries, error } = useInbox();
   if (deliveries === null && error !== null)
     return <ErrorPanel title="The inbox could not be read." original={error} onRetry={readAgain} />;
   if (deliveries === null) return <LoadingPanel what="Reading the inbox" />;
   if (deliveries.length > 0) return <Deliveries deliveries={deliveries} />;
+  if (hasHidden) return <p className="px-3.5 py-3 text-ink-2">Nothing has been delivered since.</p>;
   return <EmptyPanel icon={Inbox} title="Nothing has been delivered yet" action={<RaiseAlert />} />;
 }
 

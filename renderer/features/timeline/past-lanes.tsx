@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { useLab, useMoment, useWorldNow } from '../../shared/app/lab-context.tsx';
 import { useSession } from '../../shared/app/session.ts';
 import { usePresent } from '../../shared/past-view/use-present.ts';
+import { useRecordedHost } from '../../shared/past-view/use-recorded-host.ts';
 import { timelineScene, type TimelineFrame } from '../../state/layout/timeline.ts';
 import { shownTopic } from '../../state/selectors/topics.ts';
 import { clock, span } from '../../state/selectors/words.ts';
@@ -16,7 +17,7 @@ import { useScrub } from './use-scrub.ts';
 export function PastLanes({ width, least }: { readonly width: number; readonly least: number }): ReactElement | null {
   const { replay } = useLab().feed;
   const at = useMoment((moment) => moment.at) ?? 0;
-  const host = useWorldNow((world) => world.host);
+  const host = useRecordedHost();
   const statusLog = useWorldNow((world) => world.statusLog);
   const wanted = useSession((state) => state.topic);
   const present = usePresent();

@@ -5,6 +5,7 @@
 import { Flag, Inbox, ListFilter, Undo2 } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import { useLab, useMoment, useWorldNow } from '../../../shared/app/lab-context.tsx';
+import { useRecordedHost } from '../../../shared/past-view/use-recorded-host.ts';
 import { faultIcons } from '../../../shared/icons/fault-icons.ts';
 import { journalAround, type JournalLine } from '../../../state/selectors/journal.ts';
 import { minuteClock, numberOf } from '../../../state/selectors/words.ts';
@@ -56,7 +57,7 @@ function Lines({ showsRoutine }: { readonly showsRoutine: boolean }): ReactEleme
   // The film is the lab's recorded history. It is null until it has been read.
   const { film } = useLab().feed.replay;
   const at = useMoment((moment) => moment.at) ?? 0;
-  const host = useWorldNow((world) => world.host);
+  const host = useRecordedHost();
   const statusLog = useWorldNow((world) => world.statusLog);
 
   const lines = useMemo(
