@@ -37,6 +37,8 @@ for (const name of ['build', 'remove', 'tune-delay', 'tune-gossip']) {
     for (const { notes } of lesson.steps) expect(html).not.toContain(notes.slice(0, 24));
 
     await player.next.click();
+    // This lesson ends with its slow link.
+    if (name === 'tune-delay') await page.getByRole('button', { name: 'Heal all and leave' }).click();
     await expect(story).toContainText('All three members agree on membership.', { timeout: 120_000 });
     expect(await runningMembers(home)).toHaveLength(3);
   });

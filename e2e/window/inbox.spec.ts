@@ -117,7 +117,7 @@ test('one switch decides for all members, and the inbox can be emptied and resto
   await expect(page.getByText('nothing leaves this computer')).toBeVisible();
 
   await page.getByRole('button', { name: 'Empty' }).click();
-  await expect(page.getByText('Nothing has been delivered yet')).toBeVisible();
+  await expect(page.getByText('Nothing has been delivered since.')).toBeVisible();
   await lab.note('Inbox emptied.').getByRole('button', { name: 'Undo' }).click();
   await expect(options.first()).toBeVisible();
 });

@@ -107,7 +107,9 @@ export class FakeConfigs {
       const message = `[${option.section}] ${option.key} = ${written}: must be ${wanted.duration}`;
       return { problem: { line: entry.line, message }, warnings: [] };
     }
-    return { problem: null, warnings: [] };
+    const unknown = tomlEntries(text).filter(({ kind, path }) => kind === 'key' && optionAt(path) === undefined);
+    const warnings = unknown.map(({ line, path }) => ({ line, message: `unknown key "${path}" is ignored` }));
+    return { problem: null, warnings };
   }
 
   write(name: string, text: string): void {

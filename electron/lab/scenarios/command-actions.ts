@@ -32,6 +32,8 @@ interface Outcome {
 }
 
 export class CommandActions {
+  /** Once the lesson is left, no command waits for its output any longer. */
+  isLeft = false;
   private readonly lab: Lab;
   private readonly members: MemberActions;
   private readonly files: LessonFiles;
@@ -73,7 +75,7 @@ export class CommandActions {
 
         const problem = problemWith(outcome, item);
         if (problem === null) return ok(undefined);
-        if (effect !== 'reads' || Date.now() > endAt || !this.lab.isUp)
+        if (effect !== 'reads' || Date.now() > endAt || this.isLeft)
           return failure('refused', `${line} on ${member.name} ${problem}`);
         await pause(retryMs);
       }

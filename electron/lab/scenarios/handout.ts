@@ -4,8 +4,8 @@ import { slideBlocks, type Span } from '../../contract/slide-text.ts';
 import type { HostState, ScenarioRun, ShownCommand } from '../../contract/state.ts';
 import { escaped, stepPicture } from './step-picture.ts';
 
-/** The current step of the run, as it has ended. */
-export function handoutPage(run: ScenarioRun, state: HostState): string {
+/** The current step of the run, as it has ended. Deliveries from before `since` are not the lesson's. */
+export function handoutPage(run: ScenarioRun, state: HostState, since: number): string {
   const { title = '', text = '' } = run.steps[run.current] ?? {};
   const tables = figureTables(run.figures ?? []).map(
     ({ head, rows }) => `<table>${row('th', head)}${rows.map((cells) => row('td', cells)).join('')}</table>`,
@@ -15,7 +15,7 @@ export function handoutPage(run: ScenarioRun, state: HostState): string {
     `<section><div><h2>${run.current + 1}. ${escaped(title)}</h2>${textHtml(text)}`,
     run.explanation ? `<blockquote>${escaped(run.explanation)}</blockquote>` : '',
     run.error === null ? '' : `<p><strong>This step failed:</strong> ${escaped(run.error)}.</p>`,
-    `${tables.join('')}</div>${stepPicture(state, run)}`,
+    `${tables.join('')}</div>${stepPicture(state, run, since)}`,
     ...(run.terminal ?? []).map(commandHtml),
     '</section>\n',
   ].join('');

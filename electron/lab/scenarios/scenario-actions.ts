@@ -31,7 +31,7 @@ export class ScenarioActions {
   private readonly lab: Lab;
   private readonly members: MemberActions;
   private readonly options: OptionActions;
-  private readonly commands: CommandActions;
+  readonly commands: CommandActions;
   /** The names of the series that the scenario has started. The user's own go on. */
   private readonly series = new Set<string>();
   readonly alerts: AlertActions;
@@ -127,12 +127,15 @@ export class ScenarioActions {
       () => this.healAll(),
       () => this.commands.putBack(),
       () => this.members.putBack(),
-      () => this.restoreRedundancy(),
-      () => this.options.setOnly([]),
+      () => this.putBackSettings(),
       () => this.setSharing((name) => this.sharedBefore.get(name)),
       () => this.alerts.putBack(),
     ];
     return inOrder(steps);
+  }
+
+  putBackSettings(): Done {
+    return inOrder([() => this.restoreRedundancy(), () => this.options.setOnly([])]);
   }
 
   private restoreRedundancy(): Done {

@@ -71,6 +71,12 @@ export class ScenarioPlayer {
       return failure('wrong-state', `${previous.machine.scenario.title} is running; leave it first`);
     }
 
+    if (previous?.actions.hasLastingChanges === true)
+      return failure(
+        'wrong-state',
+        `finish ${previous.machine.scenario.title} first, so that it takes back its changes`,
+      );
+
     const refused = refusal(scenario, this.lab.store.state);
     if (refused !== null) return failure('wrong-state', refused);
 
@@ -110,7 +116,7 @@ export class ScenarioPlayer {
   }
 
   /**
-   * Ends the scenario. If `heal` is true, also clears all faults and reverts the scenario's changes. Does nothing if
+   * Ends the scenario, and its settings. If `heal` is true, also clears all faults and reverts its other changes. Does nothing if
    * the user has already left the scenario.
    */
   async leave({ heal }: { readonly heal: boolean }): Promise<Result<void, LabError>> {
@@ -119,7 +125,7 @@ export class ScenarioPlayer {
 
     this.end();
     await playing.acting;
-    const healed = heal ? await playing.actions.putBack() : ok(undefined);
+    const healed = heal ? await playing.actions.putBack() : await playing.actions.putBackSettings();
 
     // The user's silences come back in any case.
     const silenced = await playing.actions.alerts.restoreSilences();
@@ -217,7 +223,7 @@ export class ScenarioPlayer {
 
     const { state } = this.lab.store;
     if (hasJustEnded || (isOver && playing.pages[machine.step] === undefined))
-      playing.pages[machine.step] = handoutPage(scenarioRun(machine, state), state);
+      playing.pages[machine.step] = handoutPage(scenarioRun(machine, state), state, playing.startedAt);
     this.show();
     if (action !== null) playing.acting = this.perform(playing, action);
   }
@@ -254,6 +260,7 @@ export class ScenarioPlayer {
     if (playing === null) return;
 
     clearInterval(playing.timer);
+    playing.actions.commands.isLeft = true;
     this.playing = null;
     this.show();
     const { machine, startedAt } = playing;

@@ -15,7 +15,7 @@ export const escaped = (text: string): string => text.replaceAll(/[&<>"']/g, (si
 const label = (x: number, y: number, text: string, fill = '#16181d', anchor = 'middle'): string =>
   `<text x="${x}" y="${y}" fill="${fill}" text-anchor="${anchor}">${escaped(text)}</text>`;
 
-export function stepPicture(state: HostState, { shownMembers, topic }: ScenarioRun): string {
+export function stepPicture(state: HostState, { shownMembers, topic }: ScenarioRun, since: number): string {
   const members = state.members.filter(({ name }) => shownMembers?.includes(name) ?? true);
   const placed = members.map((member, index): Placed => {
     const angle = Math.PI * (1 + (2 * index + (members.length > 2 ? 1 : 0)) / members.length);
@@ -28,7 +28,7 @@ export function stepPicture(state: HostState, { shownMembers, topic }: ScenarioR
     `<svg viewBox="0 0 480 270" font-size="12" role="img" aria-label="${escaped(summary)}">`,
     ...placed.flatMap((a, index) => placed.slice(index + 1).map((b) => link(a, b, state))),
     ...placed.map((one) => ring(one, owners, members.length > 6 ? 10 : 22)),
-    inbox(state),
+    inbox(state, since),
     '</svg>',
   ].join('');
 }
@@ -64,9 +64,10 @@ function link(a: Placed, b: Placed, { links }: HostState): string {
   return `${line} stroke="${ink.fault}" stroke-dasharray="5 4"/>${words}`;
 }
 
-function inbox({ alerts, lab }: HostState): string {
+function inbox({ alerts, lab }: HostState, since: number): string {
   const last = alerts
     .flatMap(({ level, event, deliveries }) => deliveries.map(({ at, member }) => ({ level, event, at, member })))
+    .filter(({ at }) => at >= since)
     .toSorted((a, b) => b.at - a.at)
     .slice(0, Math.min(4, lab.deliveries))
     .toReversed();

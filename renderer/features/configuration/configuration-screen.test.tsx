@@ -194,11 +194,11 @@ test('the switch Share tasks sets the option on every member, and takes it away 
 test('a mistyped key is marked at its line, and is saved only after a question', async () => {
   const lab = await configuration();
   await write(lab, 'redundancy = 2', 'redundancy = 2\ndelay-per-membr = "1s"');
-  expect(editor().dom.textContent).toContain('did you mean "delay-per-member"?');
+  expect(editor().dom.textContent).toContain('unknown key "alert.delay-per-membr"');
 
   fireEvent.click(apply());
   await lab.pass(300);
-  expect(screen.getByRole('alertdialog').textContent).toMatch(/Line \d+: unknown key "delay-per-membr"/);
+  expect(screen.getByRole('alertdialog').textContent).toMatch(/Line \d+: unknown key "alert.delay-per-membr"/);
   expect(saves(lab)).toBe(0);
 
   fireEvent.click(screen.getByText('Save anyway'));

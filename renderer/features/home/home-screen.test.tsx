@@ -97,8 +97,8 @@ test('if the request to start fails, a later start does not play the scenario', 
 test('the open row is the first one that is not done', async () => {
   await renderLab('plain', { passed: ['lesson failover', 'lesson join'] });
   const course = within(screen.getByRole('region', { name: 'Course' }));
-  expect(course.getByRole('button', { expanded: true }).textContent).toContain('Build your first cluster');
-  expect(course.getByText('2 of 14 done')).toBeTruthy();
+  expect(course.getByRole('button', { expanded: true }).textContent).toContain('Build a cluster');
+  expect(course.getByText('2 of 18 done')).toBeTruthy();
 });
 
 test.each(['remote', 'one'])(
