@@ -27,7 +27,7 @@ steps:
         says: web-03 to recover
 
   - title: A crash makes it late
-    text: '{first} crashes just as an alert begins. The page is **late**: {second} sends it {takeover}.'
+    text: '{first} crashes just as an alert begins. {second} waits until the delay is over, or {first} is declared dead. So the page is **late**.'
     notes: The wait also ends when {first} is declared dead, so a delay above about 6 s costs no more after a crash.
     do:
       - incident: { host: web-03, kind: hot }

@@ -45,7 +45,7 @@ export function Figures({ run: { figures = [] }, className }: ExhibitProps): Rea
           <thead className="text-[.75em] text-ink-2">
             <tr className="border-b border-line-2">
               {head.map((title) => (
-                <th key={title} className="pr-2 font-normal">
+                <th key={title} className="pr-2 pb-1 align-bottom leading-tight font-normal">
                   {title}
                 </th>
               ))}
@@ -55,7 +55,7 @@ export function Figures({ run: { figures = [] }, className }: ExhibitProps): Rea
             {rows.map((cells, index) => (
               <tr key={index} className="last:font-semibold">
                 {cells.map((cell, column) => (
-                  <td key={column} className="pr-2">
+                  <td key={column} className="pr-2 whitespace-nowrap">
                     {cell}
                   </td>
                 ))}
