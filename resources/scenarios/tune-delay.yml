@@ -8,7 +8,7 @@ needs: { members: 3 }
 steps:
   - title: A long delay
     text: |-
-      The second owner waits `delay-per-member` for the news that the first has sent the page. We set it to **4 s**, and
+      The second owner waits `delay-per-member` for the news that the first has sent the page. We set it to **8 s**, and
       try two faults:
 
       - a crash
@@ -18,7 +18,7 @@ steps:
       - heal: all
       - enable: cpu_high
       - redundancy: 2
-      - set: { alert.delay-per-member: 4s }
+      - set: { alert.delay-per-member: 8s }
       - wait: { is: members-agree }
         limit: 60s
         says: all members to list each other as alive
@@ -36,17 +36,17 @@ steps:
         limit: 40s
         says: '{second} to take over'
       - measure: { of: page, event: 'cpu_high:web-03', level: CRITICAL }
-        as: 4 s, crash
+        as: 8 s, crash
 
   - title: A slow link does no harm
-    text: '{first} is back, but its link to {second} takes 1.2 s. The news still comes in time, so the page arrives **once**.'
+    text: '{first} is back, but its link to {second} takes 2.5 s. The news still comes in time, so the page arrives **once**.'
     notes: A busy or distant member looks just like this. {second} can't tell it from a crash, except by waiting.
     do:
       - start: '{first}'
       - wait: { is: members-agree }
         limit: 60s
         says: all members to list each other as alive
-      - latency: { between: ['{first}', '{second}'], delay: 1200ms }
+      - latency: { between: ['{first}', '{second}'], delay: 2500ms }
       - incident: { host: web-04, kind: hot }
       - wait: { is: delivered, event: 'cpu_high:web-04', level: CRITICAL, by: ['{first}'] }
         limit: 30s
@@ -55,7 +55,7 @@ steps:
         limit: 30s
         says: both owners to know that it was sent
       - measure: { of: page, event: 'cpu_high:web-04', level: CRITICAL }
-        as: 4 s, slow link
+        as: 8 s, slow link
 
   - title: A short delay
     text: We heal the lab, set `delay-per-member` to **300 ms**, and try the same two faults.
@@ -84,7 +84,7 @@ steps:
         says: '{second} to take over'
       - measure: { of: page, event: 'cpu_high:web-01', level: CRITICAL }
         as: 300 ms, crash
-      - expect: { is: faster, of: '300 ms, crash', than: '4 s, crash' }
+      - expect: { is: faster, of: '300 ms, crash', than: '8 s, crash' }
         says: an earlier page
 
   - title: But it comes twice
@@ -97,7 +97,7 @@ steps:
       - wait: { is: members-agree }
         limit: 60s
         says: all members to list each other as alive
-      - latency: { between: ['{first}', '{second}'], delay: 1200ms }
+      - latency: { between: ['{first}', '{second}'], delay: 2500ms }
       - incident: { host: web-02, kind: hot }
       - wait: { is: delivered, event: 'cpu_high:web-02', level: CRITICAL, by: ['{first}', '{second}'] }
         limit: 30s
