@@ -22,7 +22,7 @@ describe('an error names the line and what is allowed', () => {
     ["series: { name: q, text: 'queue length: many' }", 'scenario mine, line 11, column 49: expected a step'],
     ['{ wait: { is: members-agree }, limit: soon, says: z }', 'line 11: "soon" must be a duration'],
     ['{ wait: { is: quite }, limit: 1s, says: z }', 'line 11: "is" must name a condition'],
-    ["freeze: '{forth}'", 'line 11: {forth} is not one of {first}, {second}, {third}, {newest}, {delay}'],
+    ["freeze: '{forth}'", 'line 11: {forth} is not one of {first}, {second}, {third}, {newest}, {previous}'],
     ['redundancy: -1', 'line 11: "redundancy" must be at least 0'],
     ['{ expect: { is: delivered, event: e, level: OK, by: me }, says: z }', '"by" must be everyone, one, or a list'],
   ])('%s', (item, error) => expect(errorOf(step(item))).toContain(error));
