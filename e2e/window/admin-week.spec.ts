@@ -65,8 +65,6 @@ async function changeKey(page, members) {
   await press(page, 'Back to the form');
   await expectNoViolation(page, 'the form of a service');
   await tryKey(secrets.key);
-  // The OK that resolves the test's incident is a change too.
-  await confirm(page);
   await expect(dialog).toContainText('The receiver has accepted it.');
   expect(await works()).toEqual([true, false, false]);
   await press(page, 'Save on 2 other members').then(() => confirm(page));

@@ -133,7 +133,6 @@ export class Surveys {
         if (survey !== undefined) updateMember(this.#options, name, ({ survey: _gone, ...rest }) => rest);
       } else if (process !== 'running') {
         this.#servers.get(name)?.surveyor.figures.expire();
-        this.#servers.get(name)?.surveyor.load.expire();
       } else if (report || cluster.isForeign(name)) {
         const server = this.#servers.get(name) ?? newSurveyedServer();
         this.#servers.set(name, server);

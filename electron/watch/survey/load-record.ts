@@ -23,11 +23,6 @@ export class LoadRecord {
     return { samples: this.#samples, starts: this.#starts.map((at) => new Date(at).toISOString()) };
   }
 
-  /** Call this when the server has been away. No rate then spans the gap. */
-  expire(): void {
-    this.#last = null;
-  }
-
   /** Adds a sample, if the figures have been read again. */
   take(
     { received, memoryBytes, shown }: Pick<ServerFigures, 'received' | 'memoryBytes' | 'shown'>,
@@ -42,7 +37,7 @@ export class LoadRecord {
     const now = { ...received, stats: new Map(tasks.map(({ id, stats }) => [id, stats])) };
     const sample = {
       time: new Date(now.at).toISOString(),
-      ...ratesOf(this.#last, now),
+      ...ratesOf(isNewStart ? null : this.#last, now),
       'memory-bytes': memoryBytes,
       'waiting-alerts': null,
     };

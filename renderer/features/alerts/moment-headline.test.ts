@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seeSample } from '../../../electron/authoring/rule-view/see-sample.ts';
 import { groupOf } from '../../../member/base/rules/rule-view.ts';
-import { momentHeadline } from './moment-headline.ts';
+import { lacksChange, momentHeadline } from './moment-headline.ts';
 
 const place = { db: 'telegraf', rp: 'autogen' };
 const atMs = new Date(2027, 0, 4, 14, 6).getTime();
@@ -36,4 +36,17 @@ test('names the value that has fired the alert', () => {
 
 test('gives no replayed value that speaks against the record', () => {
   expect(headlineOf('calm')).toMatch(/^It fired at 14:06:00\. The replay doesn’t have this level\./);
+});
+
+test('a version whose replay lacks the change has not raised it, unless the replay does not reach that time', () => {
+  const replay = { fromMs: 0, toMs: 900_000, running: { hasLevels: true } };
+  const raising = { spells: [{ level: 'CRITICAL', fromMs: 500_000, toMs: null }] };
+  const change = { atMs: 501_000, level: 'CRITICAL' };
+
+  expect([raising, { spells: [] }, undefined].map((one) => lacksChange(change, replay, one))).toEqual([
+    false,
+    true,
+    true,
+  ]);
+  expect(lacksChange({ ...change, atMs: 1_000_000 }, replay, { spells: [] })).toBe(false);
 });

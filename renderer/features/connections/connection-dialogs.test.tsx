@@ -1,5 +1,6 @@
-import { screen, within } from '@testing-library/react';
+import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
+import { session } from '../../shared/app/session.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 import { openScene } from '../../testing/scenes.ts';
 import { wallNow } from '../../ui/clock.ts';
@@ -77,4 +78,20 @@ test('the list shows how many members of an open connection respond', async () =
   const { user } = await connections();
   await user.click(screen.getByRole('tab', { name: 'Home' }));
   expect(screen.getByRole('list', { name: 'Connections' }).textContent).toContain('2 of 3');
+});
+
+test('a connection that is renamed stays open, on its screen', async () => {
+  const { user, links, tabs, pass } = await connections();
+  vi.spyOn(links, 'list').mockReturnValue(links.list());
+  links.add('prod-us', links.host('prod-eu'));
+  await user.click(screen.getByRole('link', { name: /^Settings/ }));
+  await choose(user, /^Edit connection/);
+  await user.click(screen.getByRole('button', { name: 'Next' }));
+  await pass(100);
+  fireEvent.change(screen.getByRole('textbox', { name: 'Name' }), { target: { value: 'prod-us' } });
+  await user.click(screen.getByRole('button', { name: 'Save' }));
+  await pass(100);
+
+  expect(tabs.store.getState().tabs.map(({ name }) => name)).toEqual(['prod-us']);
+  expect(session.getState()).toMatchObject({ cluster: 'prod-us', screen: 'settings' });
 });

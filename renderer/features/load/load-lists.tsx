@@ -22,7 +22,7 @@ export function CostliestRules({
   const { shares, isEstimate } = useTaskCosts();
   const isLost = useAnswering().length === 0;
   const costliest = [...shares].sort(([, a], [, b]) => b - a).slice(0, mostRules);
-  const note = isEstimate ? 'share of a core, estimated' : 'share of a core';
+  const note = isEstimate ? 'share of a core, at most' : 'share of a core';
 
   return (
     <Section title="Costliest rules" note={isLost ? 'as last read' : note}>
@@ -35,7 +35,7 @@ export function CostliestRules({
               <button
                 type="button"
                 onClick={() => openTask(id)}
-                className="grid w-full grid-cols-[minmax(0,1fr)_auto] gap-x-2 rounded-sm px-2 py-1 text-left text-ink-1 hover:bg-hover"
+                className="grid w-full grid-cols-[minmax(0,1fr)_auto] gap-x-2 rounded-sm px-2 py-1 text-start hover:bg-hover"
               >
                 <span className="truncate font-[550]">{name}</span> <span className="num">{costText(share)}</span>{' '}
                 {savedAt > 0 && <span className="num text-xs text-ink-2">saved {dayAndTime(savedAt, now)}</span>}

@@ -17,7 +17,7 @@ const shortestMs = 300_000;
 function figuresFor(areOriginals: boolean): readonly LoadFigure[] {
   return [
     { title: 'Points per second', key: 'points-per-second', factor: 1 },
-    { title: areOriginals ? 'Time in tasks, % of a core (estimated)' : 'CPU, % of a core', key: 'cpu', factor: 100 },
+    { title: areOriginals ? 'Time in tasks, % of a core at most' : 'CPU, % of a core', key: 'cpu', factor: 100 },
     { title: 'Memory, MB', key: 'memory-bytes', factor: 2 ** -20 },
     { title: 'Waiting alerts', key: 'waiting-alerts', factor: 1 },
   ];
