@@ -16,7 +16,7 @@ import { useStore } from 'zustand';
 import type { RequestOutput, ShownSubscription, SubscriptionState } from '../../../electron/contract/requests.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useCanChange, useHost, useIsLost, useLab } from '../../shared/app/lab-context.tsx';
-import { RatesChart } from '../../shared/screen-parts/rates-chart.tsx';
+import { RatesChart } from './rates-chart.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { counted, duration, figure, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';

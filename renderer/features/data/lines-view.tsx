@@ -8,7 +8,7 @@ import { isSeries } from '../../../electron/contract/series/read-series.ts';
 import { ratesOf } from '../../shared/api/rates.ts';
 import { useCatalog } from '../../shared/api/catalog.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
-import { useSamples } from '../../shared/api/use-samples.ts';
+import { useSamples } from './use-samples.ts';
 import type { Dbrp, ListedTask } from '../../shared/api/tasks.ts';
 import { readChosenFile } from '../../shared/files/chosen-file.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';

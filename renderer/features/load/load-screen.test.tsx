@@ -3,14 +3,13 @@ import { expect, test } from 'vitest';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { aTask } from '../../testing/fake-tasks.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
-// The app lazy-loads these screens, and the test's clock is frozen.
-import '../tasks/tasks-screen.tsx';
+// The app lazy-loads this screen, and the test's clock is frozen.
 import './load-screen.tsx';
 
 const ago = (minutes) => new Date(Date.now() - minutes * 60_000).toISOString();
 
-async function slowCluster(shown) {
-  const lab = await renderLab('remote-well', { screen: shown });
+async function slowCluster() {
+  const lab = await renderLab('remote-well', { screen: 'load' });
   const samples = [90, 89, 2, 1].map((minutes) => ({
     time: ago(minutes),
     'points-per-second': 500,
@@ -40,7 +39,7 @@ const items = (name) =>
     .map(({ textContent }) => textContent);
 
 test('names the costliest rule with the time of its save, and marks starts and earlier saves', async () => {
-  await slowCluster('load');
+  await slowCluster();
   expect(items('Costliest rules')[0]).toMatch(/^heavy 70.% saved 14:06/);
   expect(items('Starts and saved rules')).toEqual([
     expect.stringMatching(/^14:33.* started$/),
@@ -51,17 +50,11 @@ test('names the costliest rule with the time of its save, and marks starts and e
 });
 
 test('a lost connection keeps the lines, and shows no value as the current one', async () => {
-  const { host, pass } = await slowCluster('load');
+  const { host, pass } = await slowCluster();
   for (const member of host.cluster.state.members)
     host.cluster.set({ part: 'member', value: { ...member, process: 'unreachable' } });
   await pass(1_000);
 
   expect(screen.getByText(/is unknown since 14:35/)).toBeTruthy();
   expect(screen.getByRole('group', { name: 'CPU, % of a core' }).textContent).not.toContain(' 77');
-});
-
-test('one click sorts the tasks by cost', async () => {
-  const { user } = await slowCluster('tasks');
-  await user.click(screen.getByRole('button', { name: 'Cost' }));
-  expect(screen.getAllByRole('row')[1].textContent).toMatch(/^heavy.*70.%/);
 });

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { wallNow } from '../../ui/clock.ts';
-import { memberCounts } from './arrivals.ts';
-import { pauseAfter, type Sample } from './rates.ts';
-import { useAnswering } from './use-live.ts';
-import { useLives } from './use-source.ts';
+import { memberCounts } from '../../shared/api/arrivals.ts';
+import { pauseAfter, type Sample } from '../../shared/api/rates.ts';
+import { useAnswering } from '../../shared/api/use-live.ts';
+import { useLives } from '../../shared/api/use-source.ts';
 
 export const longestMs = 15 * 60_000;
 

@@ -1,9 +1,9 @@
-/** A chart of the points that each member receives. Members keep no history, so the chart is empty when it opens. */
+/** A chart of the points that each member receives. It is empty when it opens. */
 import type { ReactElement } from 'react';
 import { useNow } from '../../ui/use-now.ts';
-import { ratesOf } from '../api/rates.ts';
-import { longestMs, useSamples } from '../api/use-samples.ts';
-import { TimeChart, type ChartLine } from '../chart/time-chart.tsx';
+import { ratesOf } from '../../shared/api/rates.ts';
+import { longestMs, useSamples } from './use-samples.ts';
+import { TimeChart, type ChartLine } from '../../shared/chart/time-chart.tsx';
 
 const shortestMs = 60_000;
 
