@@ -76,7 +76,7 @@ export class ConfigTurns {
 }
 
 /** An original never gives a report, and has nothing to catch up on. */
-function isReady({ process, processSince, seenAt, report }: LabMember): boolean {
+export function isReady({ process, processSince, seenAt, report }: LabMember): boolean {
   const hasAnswered = process === 'running' && (seenAt === null || seenAt >= processSince);
   return hasAnswered && report !== null && report?.isReady !== false;
 }

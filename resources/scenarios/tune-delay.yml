@@ -46,6 +46,10 @@ steps:
       - wait: { is: members-agree }
         limit: 60s
         says: all members to list each other as alive
+      # A member that has just started sends nothing until it has caught up, which the slow link would delay.
+      - wait: { is: ready }
+        limit: 60s
+        says: '{first} to catch up'
       - latency: { between: ['{first}', '{second}'], delay: 2500ms }
       - incident: { host: web-04, kind: hot }
       - wait: { is: delivered, event: 'cpu_high:web-04', level: CRITICAL, by: ['{first}'] }
@@ -97,6 +101,10 @@ steps:
       - wait: { is: members-agree }
         limit: 60s
         says: all members to list each other as alive
+      # A member that has just started sends nothing until it has caught up, which the slow link would delay.
+      - wait: { is: ready }
+        limit: 60s
+        says: '{first} to catch up'
       - latency: { between: ['{first}', '{second}'], delay: 2500ms }
       - incident: { host: web-02, kind: hot }
       - wait: { is: delivered, event: 'cpu_high:web-02', level: CRITICAL, by: ['{first}', '{second}'] }

@@ -5,6 +5,7 @@
 import { preciseText } from '../../../member/base/time/duration.ts';
 import { grouped } from '../../../member/base/values/grouped.ts';
 import { accountOf, eventAccounts, isCorrection, obstacleOf, type AlertAccount } from '../../contract/alert-account.ts';
+import { isReady } from '../../contract/config-turns.ts';
 import type { AlertRecord, Figure, HostState, LabMember } from '../../contract/state.ts';
 import { stoppageOf, stoppageText } from '../../contract/stoppage.ts';
 import type { Condition } from './scenario-file.ts';
@@ -47,6 +48,8 @@ export function unmet(condition: Condition, world: World): string | null {
       const b = named(condition.members[1]);
       return whyNotDeclaredDead(a, b, state) ?? whyNotDeclaredDead(b, a, state);
     }
+    case 'ready':
+      return whyNotReady(state);
     case 'alone':
       return whyNotAlone(named(condition.member), state);
     case 'together':
@@ -68,6 +71,11 @@ export function unmet(condition: Condition, world: World): string | null {
     case 'quiet':
       return whyNotQuiet(condition.for, world);
   }
+}
+
+function whyNotReady({ members }: HostState): string | null {
+  const behind = members.find((member) => member.process === 'running' && !isReady(member));
+  return behind === undefined ? null : `${behind.name} is still catching up`;
 }
 
 function whyNotAlone(name: string, { members }: HostState): string | null {

@@ -87,6 +87,8 @@ export const condition = z.discriminatedUnion(
     z.strictObject({ is: z.literal('split-off'), member: text }),
     /** These two members consider each other dead. */
     z.strictObject({ is: z.literal('apart'), members: z.tuple([text, text]) }),
+    /** Every running member has caught up since its start. */
+    z.strictObject({ is: z.literal('ready') }),
     /** The member is uninitialized, and no other member has its cluster ID. */
     z.strictObject({ is: z.literal('alone'), member: text }),
     /** These members have one cluster ID, and list each other as alive and able to own topics. */
