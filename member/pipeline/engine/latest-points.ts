@@ -202,6 +202,9 @@ class Bank {
       this.present.set(present.subarray(start, start + before), 2 * start);
       this.numbers.set(numbers.subarray(start, start + before), 2 * start);
     }
-    for (const cells of this.cells) while (cells !== undefined && cells.length < capacity) cells.push(0);
+    for (const cells of this.cells) {
+      if (cells === undefined) continue;
+      while (cells.length < capacity) cells.push(0);
+    }
   }
 }
