@@ -11,7 +11,6 @@ import type { RuleCluster } from '../../electron/deploy/rules/rule-run.ts';
 import { firingKey } from '../../member/api/firing-account.ts';
 import { listHandlers } from '../../member/api/routes/topics.ts';
 import { taskOfTopic } from '../../member/base/rules/script-topic.ts';
-import { judgeEdit } from '../../renderer/features/tasks/change-rule/left-behind.ts';
 import type { Client, Order } from './clients.ts';
 import { ruleHandlerOf, taskOf } from './rules.ts';
 import type { Site } from './site.ts';
@@ -90,7 +89,7 @@ async function attempt(order: Order, memory: Memory, intent: RuleIntent): Promis
   const plan = await changes.plan(cluster, intent, () => '');
   if (!plan.ok) return null;
 
-  const shown = intent.isForced === true ? [] : shownAlerts(order, intent, plan.value.alerts);
+  const shown = intent.isForced === true ? [] : plan.value.alerts;
   if (shown.length > 0 && answers.alerts === 'cancel') {
     user.hasStopped = true;
     memory.retry = null;
@@ -110,7 +109,7 @@ async function attempt(order: Order, memory: Memory, intent: RuleIntent): Promis
 
   const outcome = await changes.run(cluster, plan.value.fingerprint, choice);
   said.push(...outcome.notes.map(({ text }) => text));
-  said.push(...shownAlerts(order, intent, outcome.opened).map(({ id }) => `${id} has opened meanwhile.`));
+  said.push(...outcome.opened.map(({ id }) => `${id} has opened meanwhile.`));
   memory.retry = outcome.retry;
   memory.undo ??= outcome.undo;
   return outcome;
@@ -161,21 +160,7 @@ function intentOf({ site, wiring, from, to }: Order, { undo }: Memory, savedUrl:
     kind: 'save',
     content: { id, script, templateId, dbrps, vars },
     status: 'enabled',
-    affected: { tasks: [id], topics },
+    replaced: [taskOf(from, wiring)],
     ...(changesHandler && { oldHandler: ruleHandlerOf(from), newHandler: ruleHandlerOf(to) }),
   };
-}
-
-function shownAlerts(
-  { from, to, wiring }: Order,
-  intent: RuleIntent,
-  alerts: readonly RuleAlert[],
-): readonly RuleAlert[] {
-  if (intent.kind !== 'save') return alerts;
-
-  const judge = judgeEdit(taskOf(from, wiring), taskOf(to, wiring));
-  return alerts.flatMap((alert) => {
-    const found = judge?.(alert);
-    return found ? { ...alert, canClear: alert.canClear && found.losesReceiver !== true } : [];
-  });
 }

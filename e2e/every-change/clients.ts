@@ -59,7 +59,7 @@ export interface Client {
   /** Whether it sends OK for the alerts that a change leaves behind. */
   readonly clears: boolean;
   /** What tells it which alerts those are. */
-  readonly knows: 'nothing' | 'IDs and topics' | 'filters';
+  readonly knows: 'nothing' | 'filters';
   /** Whether it switches the rule off for a moment, which members can't hide. */
   readonly hasGap?: true;
   readonly run: (order: Order) => Promise<void>;
@@ -69,7 +69,7 @@ export interface Client {
 const apply: Client = {
   can: () => true,
   clears: true,
-  knows: 'IDs and topics',
+  knows: 'filters',
   run: (order) =>
     rollOut(order, order.answers.alerts === 'end', (members) => {
       const wanted = flattenDefinitions(definitionsOf(order.to, order.wiring));
@@ -87,7 +87,7 @@ const apply: Client = {
 const rollout: Client = {
   can: () => true,
   clears: false,
-  knows: 'IDs and topics',
+  knows: 'filters',
   run: (order) =>
     rollOut(order, false, (members) => {
       const copied = definitionsOf(order.from, order.wiring);

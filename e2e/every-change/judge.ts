@@ -232,14 +232,14 @@ function isBeyondClient(course: Course, host: string): boolean {
   // The handlers of a rule's two names retry separately, so an OK can overtake its page.
   const hasTwoHandlers = wiring.route === 'by task name' && course.from.id !== course.to.id;
   if (hasTwoHandlers && wiring.pager === 'is down' && host.startsWith('job')) return true;
-  if (knows === 'filters') return hasOpenedMeanwhile;
+  if (client === 'intent') return hasOpenedMeanwhile;
 
   // A repeat finds the task as wanted. Only a deleted task's alerts are found again, by the handler that they keep.
   const isForgotten = interruption?.kind === 'kill the client' && !(change === 'delete' && client === 'apply');
   if (isForgotten && host.startsWith('job') && isLeftBehind(course, host)) return true;
 
   const hasOtherAddress = course.from.url !== course.to.url && wiring.route !== 'script';
-  return hasOtherAddress || (change === 'filter' && host === 'dropped') || hasOpenedMeanwhile;
+  return hasOtherAddress || hasOpenedMeanwhile;
 }
 
 /** Whether one of the changes leaves this host's alert without a task that can end it. */

@@ -17,10 +17,12 @@ import { clusterRoutes } from '../../member/http/routes/cluster.ts';
 import { handlerTestRoutes } from '../../member/http/routes/handler-tests.ts';
 import { historyRoutes } from '../../member/http/routes/history.ts';
 import { silenceRoutes } from '../../member/http/routes/silences.ts';
+import { taskPastRoutes } from '../../member/http/routes/task-past.ts';
 import { taskRoutes } from '../../member/http/routes/tasks.ts';
 import { topicRoutes } from '../../member/http/routes/topics.ts';
 import { compactJson } from '../../member/io/documents/go-json.ts';
 import { parseQuery } from '../../member/io/network/query.ts';
+import { FormerHandlers } from '../../member/runtime/topics/former-handlers.ts';
 import { createLanguage } from '../../member/services/tasks/language.ts';
 import { TaskService } from '../../member/services/tasks/task-service.ts';
 import { simSendLimits } from '../../member/sim/sim-receiver.ts';
@@ -47,6 +49,7 @@ export class ServedMember {
   readonly service: TaskService;
   noteCrash = (): void => undefined;
   readonly crashed = new Promise<null>((resolve) => (this.noteCrash = () => resolve(null)));
+  readonly formerHandlers: FormerHandlers;
   readonly #member: Member;
   readonly #globalKinds: readonly string[];
   readonly #tasks: VirtualTasks;
@@ -59,6 +62,7 @@ export class ServedMember {
     const port = target.store.port(target.process);
     const store = {
       rows: (table: string) => port.rows(table),
+      row: (table: string, key: string) => port.row(table, key),
       commit: (batch: StoreBatch) => new Promise((resolve) => port.commit(batch, () => resolve(ok(undefined)))),
       problem: async () => undefined,
     };
@@ -78,6 +82,12 @@ export class ServedMember {
     const config = { data_dir: '', cluster: { 'share-tasks': sharesTasks } };
     this.#sharing = createTaskSharing({ config, member, tasks: this.service, load: null, enduring: store, logger });
     this.#router = this.#createRouter();
+    this.formerHandlers = new FormerHandlers({
+      member,
+      clock: target.process.clock(),
+      onDeleted: () => undefined,
+      onError: () => undefined,
+    });
   }
 
   /** Resolves once the enabled tasks run. */
@@ -151,7 +161,7 @@ export class ServedMember {
       onDeleted({ id }) {
         for (let node = 1; node < 9; node++) member.deleteInlineTopic(`main:${id}:alert${node}`);
       },
-      forget: (task) => member.tasks.forget(task),
+      memory: member.tasks,
       settled: () => tasks.settle(),
     });
   }
@@ -174,6 +184,7 @@ export class ServedMember {
         () => undefined,
         () => new Map(),
       ),
+      ...taskPastRoutes(this.service, member.topics),
       ...topicRoutes({ topics: member.topics, handlers: member.handlers, prepareHandler: () => prepared }),
       ...handlerTestRoutes({ kindObstacle: () => null, serviceGaps: () => ({}), globalKinds: () => this.#globalKinds }),
       ...silenceRoutes(member.silences, member.topics, () => []),

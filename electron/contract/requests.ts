@@ -159,6 +159,8 @@ const troubleFacts = z.object({
 const rolloutSource = z.object({
   lab: z.string().min(1).max(64),
   isUndo: z.boolean().exactOptional(),
+  /** Limits it to this rule. The lab then need not be a copy of the cluster. */
+  task: z.string().min(1).max(255).exactOptional(),
   /** True for `kapacitor-lab rollout`, which fails on a broken project. */
   isCommand: z.boolean().exactOptional(),
   /** For a project, as `--env` and `--prune` of `apply`. */

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { handlerBody } from '../../member/api/routes/topics.ts';
 import { taskSchema, templateSchema } from '../../member/api/routes/definitions.ts';
+import { taskVersion } from '../../member/api/routes/task-past.ts';
 import { dbrp, taskBody } from '../../member/api/routes/tasks.ts';
 import { call, nothing } from './call.ts';
 import { memberName } from './configuration.ts';
@@ -63,8 +64,11 @@ const saveIntent = targets.extend({
   content: taskContent,
   /** The status of a new task. An existing task keeps its own. */
   status: taskBody.shape.status,
-  /** The tasks whose alerts the new version may leave behind. Without it, those are not read. */
-  affected: z.object({ tasks: names, topics }).optional(),
+  /** The saved tasks that it replaces, as the user has seen them. A template changes all that use it. */
+  replaced: z
+    .array(taskContent.pick({ id: true, script: true, dbrps: true, vars: true }))
+    .readonly()
+    .optional(),
   /** The rule's handler before and after. Both are missing if it stays as it is. */
   oldHandler: ruleHandler.optional(),
   newHandler: ruleHandler.optional(),
@@ -83,8 +87,6 @@ const plainIntents = [
   targets.extend({ kind: z.literal('enable') }),
   targets.extend({ kind: z.literal('reload') }),
   targets.extend({ kind: z.literal('delete-template') }),
-  /** Removes the rule's earlier destinations. */
-  targets.extend({ kind: z.literal('retire'), topics }),
 ] as const;
 
 /** Undoes a deletion. Each member gets back its own version. */
@@ -94,8 +96,15 @@ const restoreIntent = targets.extend({
   handlers: z.array(z.object({ member: memberName, handler: ruleHandler })).readonly(),
 });
 
+/** Gives a topic's handler another address. `id` is the handler's. */
+const readdressIntent = targets.extend({
+  kind: z.literal('readdress'),
+  oldHandler: ruleHandler,
+  newHandler: ruleHandler,
+});
+
 export const plainIntent = z.discriminatedUnion('kind', plainIntents);
-const ruleIntent = z.discriminatedUnion('kind', [saveIntent, restoreIntent, ...plainIntents]);
+const ruleIntent = z.discriminatedUnion('kind', [saveIntent, restoreIntent, readdressIntent, ...plainIntents]);
 
 const ruleAlert = z.object({
   topic: z.string(),
@@ -109,6 +118,8 @@ const ruleAlert = z.object({
   members,
   /** False on an original, where the same request would wipe the whole topic, and if it vanishes with its task. */
   canClear: z.boolean(),
+  /** For a save: why it leaves the alert behind, and whether that is certain. */
+  reason: z.object({ why: z.string(), isCertain: z.boolean() }).optional(),
 });
 
 /** A request that has failed, or a handler that has not delivered. */
@@ -148,7 +159,7 @@ const rulePlan = z.object({
   /** Names this plan for `rule.run`, which takes it only once. */
   fingerprint: z.string(),
   commands: z.array(ruleCommand).readonly(),
-  /** The open alerts that the change leaves behind. For a save, the page must still pick those. */
+  /** The open alerts that the change leaves behind. */
   alerts: z.array(ruleAlert).readonly(),
   /** Why there may be more. Null if every member that responds has been read. */
   unknown: ruleFailure.nullable(),
@@ -174,14 +185,15 @@ const unfinishedChange = z.object({
   title: z.string(),
   /** Sentences. */
   left: z.array(z.string()).readonly(),
-  retry: plainIntent.nullable(),
+  /** An earlier release may have stored a kind that is gone. */
+  retry: plainIntent.nullable().catch(null),
 });
 
 const ruleOutcome = unfinishedChange.extend({
   members: z.array(memberOutcome).readonly(),
   /** The one of `left` that is about the task itself. `members` says the same for each member. */
   leftOfTask: z.string().optional(),
-  /** The alerts that have opened since the plan, and that it leaves behind. For a save, the page must still pick those. */
+  /** The alerts that have opened since the plan, and that it leaves behind. */
   opened: z.array(ruleAlert).readonly(),
   /** Why something is left. */
   failures: z.array(ruleFailure).readonly(),
@@ -216,6 +228,12 @@ export const ruleRequests = {
   ),
   /** The changes whose end nobody has seen, because the app has quit. It waits for those that are running. */
   'rule.unfinished': call(nothing, unfinishedChanges, false),
+  /** A rule's versions, newest first. With `isFromApp`, the server keeps none, and these are the app's own saves. */
+  'rule.versions': call(
+    z.object({ id: name }),
+    z.object({ versions: z.array(taskVersion).readonly(), isFromApp: z.boolean() }),
+    false,
+  ),
   /** Says that the user knows what is left of this rule's change. */
   'rule.dismiss': call(z.object({ id: name }), nothing, false),
 } as const;

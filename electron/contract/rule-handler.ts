@@ -2,17 +2,18 @@
  * A rule's destination is the handler `rule-NAME`, which matches only that rule. An earlier destination can stay for the
  * OKs of the alerts that it has sent. This module has no side effects.
  */
+import { formerSuffix, onlyRecoveries } from '../../member/base/rules/former-handler.ts';
 import type { RuleHandler } from './rule-change.ts';
 
 export const handlerPrefix = 'rule-';
 export const handlerIdOf = (task: string): string => handlerPrefix + task;
 export const matchFor = (task: string): string => `taskName() == '${task}'`;
 
-const recoveriesMatch = (task: string): string => `${matchFor(task)} AND level() == OK`;
+const recoveriesMatch = (task: string): string => matchFor(task) + onlyRecoveries;
 
 /** Whether this is an earlier destination of the rule, which was kept for the OKs of its open alerts. */
 export function isFormerHandler({ id, match }: Pick<RuleHandler, 'id' | 'match'>, task: string): boolean {
-  return id.startsWith(`${handlerIdOf(task)}.old`) && match === recoveriesMatch(task);
+  return id.startsWith(handlerIdOf(task) + formerSuffix) && match === recoveriesMatch(task);
 }
 
 /** Whether this is the rule's destination, or an earlier one. */
@@ -21,7 +22,7 @@ export function isHandlerOf(handler: RuleHandler, task: string): boolean {
 }
 
 export function asFormerHandler(handler: RuleHandler, task: string, taken: readonly string[]): RuleHandler {
-  return { ...handler, id: freeName(`${handlerIdOf(task)}.old`, taken), match: recoveriesMatch(task) };
+  return { ...handler, id: freeName(handlerIdOf(task) + formerSuffix, taken), match: recoveriesMatch(task) };
 }
 
 /** The same destination, or earlier destination, for the rule's new name. */

@@ -1,5 +1,6 @@
 /** The host for one lab. It implements all the per-cluster calls and streams defined in electron/contract. */
 import type { ClusterCalls } from '../contract/requests.ts';
+import { OwnVersions } from '../deploy/rules/own-versions.ts';
 import { unfinishedFile } from '../deploy/rules/unfinished-file.ts';
 import { labFiles } from '../lab/storage/lab-files.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -41,6 +42,7 @@ export function createHost(options: HostOptions): Host {
   const { lab, player } = options;
   const terminals = new Terminals();
   const api = apiCalls(lab);
+  const ownVersions = new OwnVersions(() => labFiles.ruleVersions(lab.plan.dir));
   const record = unfinishedFile(() => labFiles.ruleChanges(lab.plan.dir), options.onTrouble);
   const calls: Omit<ClusterCalls, `${'connection' | 'rollout' | 'work'}.${string}`> = {
     ...labCalls(lab, options.home),
@@ -49,7 +51,7 @@ export function createHost(options: HostOptions): Host {
     ...dataCalls(lab),
     ...troubleCalls(lab),
     ...api,
-    ...ruleCalls({ state: () => lab.store.state, api, record }),
+    ...ruleCalls({ state: () => lab.store.state, api, record, ownVersions }),
     ...configCalls(lab),
     ...measureCalls(lab),
     ...alignCalls(lab),

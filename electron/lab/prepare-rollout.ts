@@ -2,7 +2,6 @@
  * Prepares a rollout from a lab to a cluster. It compares three versions of the definitions: those originally copied
  * from the cluster, those now in the lab, and those now on the cluster's members.
  */
-import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { ignoredLines } from '../../member/api/ignored-lines.ts';
 import { err, ok, type Result } from '../../member/base/errors/result.ts';
@@ -24,6 +23,7 @@ import {
 import { describeRollout, readLastRollout, saveLastRollout, undoChanges } from '../deploy/lab/last-rollout.ts';
 import type { Change } from '../deploy/change.ts';
 import { mergeLabChanges } from '../deploy/lab/merge.ts';
+import { changesOfRule, ruleChanges, ruleDefinitions } from '../deploy/lab/one-rule.ts';
 import { readMember, type LongWork, type ReachedMember } from '../deploy/server/reached-member.ts';
 import type { RolloutOptions } from '../deploy/write/rollout.ts';
 import { checkRollout, readMembers, type CheckedRollout, type FetchedMember } from '../deploy/checks/run-checks.ts';
@@ -71,18 +71,29 @@ export async function prepareRollout(
   if (dir !== null) return prepareProject(source, reached, { dir, isTrusted });
   if (source.order.environment !== undefined) return err(`${lab.name} follows no folder, so it has no environments`);
 
+  const { task } = source.order;
   const copy = await readCopy(lab.dir, connection);
-  if (!copy.ok) return copy;
+  if (!copy.ok && task === undefined) return copy;
 
-  const inLab = await fetchLabDefinitions(source, copy.value);
+  const inLab = await fetchLabDefinitions(source);
   if (!inLab.ok) return inLab;
 
-  const { copied, logins } = copy.value;
+  const { definitions, inbox, samples } = inLab.value;
+  const rule = task === undefined ? null : ruleDefinitions(definitions, task, inbox);
+  if (rule?.ok === false) return rule;
+
+  const known = copy.ok ? copy.value : { copied: [], unrelated: [], logins: [] };
+  const { copied, logins } = known;
   return compareWithMembers(source, reached, {
-    changesFor: (members) => mergeLabChanges({ copied: groupDefinitions(copied), lab: inLab.value, members, logins }),
+    changesFor(members) {
+      if (rule !== null) return ruleChanges(rule.value, members, { ...known, inbox });
+
+      const edited = withoutLabsOwn(definitions, known, samples);
+      return mergeLabChanges({ copied: groupDefinitions(copied), lab: edited, members, logins });
+    },
     async record(done, members) {
       await saveLastRollout(lastFile, describeRollout({ lab: lab.name, at: Date.now(), copied }, done, members));
-      return recordRollout(lab.dir, connection, done);
+      return copy.ok ? recordRollout(lab.dir, connection, done) : ok(undefined);
     },
   });
 }
@@ -124,7 +135,7 @@ async function prepareProject(
 
   return ok({
     members,
-    changes,
+    changes: order.task === undefined ? changes : changesOfRule(changes, order.task),
     alerts,
     routes,
     async record(done) {
@@ -173,7 +184,7 @@ export async function prepareUndo(
   const followsFolder = project.ok && project.value.dir !== null;
 
   // Only a lab that was copied from the cluster keeps a record of what it has rolled out.
-  const hasRecord = existsSync(lab.dir) && !followsFolder;
+  const hasRecord = !followsFolder && (await readCopy(lab.dir, connection)).ok;
   return compareWithMembers(source, reached, {
     changesFor: (members) => undoChanges(last, members),
     record: async (done) => (hasRecord ? recordRollout(lab.dir, connection, done) : ok(undefined)),
@@ -198,10 +209,13 @@ async function compareWithMembers(
   return checked.ok ? ok({ ...checked.value, record: (done) => record(done, read.value) }) : checked;
 }
 
-async function fetchLabDefinitions(
-  { lab, programs, work }: Source,
-  copy: CopyRecord,
-): Promise<Result<Definitions, string>> {
+async function fetchLabDefinitions({
+  lab,
+  programs,
+  work,
+}: Source): Promise<
+  Result<{ readonly definitions: Definitions; readonly inbox: string; readonly samples: Samples }, string>
+> {
   const plan = await readPlan(lab.dir);
   if (!plan.ok) return plan;
 
@@ -211,8 +225,12 @@ async function fetchLabDefinitions(
   const definitions = await readAnyMember(plan.value, lab.name, work);
   if (definitions === null) return notRunning;
 
-  const samples = await readSamples(programs.resources, inboxUrl(plan.value));
-  return ok(withoutLabsOwn(withoutShortTimes(definitions), copy, samples));
+  const inbox = inboxUrl(plan.value);
+  return ok({
+    definitions: withoutShortTimes(definitions),
+    inbox,
+    samples: await readSamples(programs.resources, inbox),
+  });
 }
 
 /** The definitions of the first member that answers, or null if none does. */

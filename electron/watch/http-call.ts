@@ -6,6 +6,7 @@ import { type Agent, type ClientRequest, type IncomingHttpHeaders, type Incoming
 import { request as secureRequest } from 'node:https';
 import type { Socket } from 'node:net';
 import { gunzip } from 'node:zlib';
+import { labAgent } from '../../member/base/rules/kept-versions.ts';
 import { errorText } from '../../member/base/errors/error-text.ts';
 import { hideSent, type SentRequest } from '../../member/base/secrets/hide-sent.ts';
 import { err, ok, type Result } from '../../member/base/errors/result.ts';
@@ -88,6 +89,8 @@ export function openRequest(url: string, call: HttpCall, answer: (response: Inco
     // An agent has its own certificates.
     ...(isSecure && agent === undefined ? systemAuthorities.addedTo(tls) : tls),
     headers: {
+      // A member notes it in the versions of a task.
+      ...(call.body === undefined ? {} : { 'User-Agent': labAgent }),
       ...call.headers,
       ...(call.isCompressed === true ? { 'Accept-Encoding': 'gzip' } : {}),
       ...(call.body === undefined ? {} : { 'Content-Length': Buffer.byteLength(call.body) }),

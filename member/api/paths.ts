@@ -30,6 +30,8 @@ export const receiversPath = '/cluster/receivers';
 export const sharedTasksPath = '/cluster/shared-tasks';
 export const sourcesPath = '/cluster/sources';
 export const wholeTasksPath = '/cluster/tasks';
+export const taskVersionsPath = '/cluster/task-versions';
+export const taskBacklogsPath = '/cluster/task-backlogs';
 export const carriedAlertsPath = '/cluster/carried-alerts';
 export const firingPath = '/alerts/firing';
 export const silencesPath = '/alerts/silences';
@@ -43,6 +45,7 @@ export const sendAgainPath = '/alerts/send-again';
 export const taskPath = (id: string): string => `${tasksPath}/${encodeURIComponent(id)}`;
 export const templatePath = (id: string): string => `${templatesPath}/${encodeURIComponent(id)}`;
 export const wholeTaskPath = (id: string): string => `${wholeTasksPath}/${encodeURIComponent(id)}`;
+export const versionsOfTaskPath = (id: string): string => `${taskVersionsPath}/${encodeURIComponent(id)}`;
 
 /** Like the paths above. A topic and an alert's ID can be any text (http-api.md#alert-topics). */
 export const topicPath = (topic: string): string => `${topicsPath}/${segmentOf(topic)}`;

@@ -17,6 +17,7 @@ import { show, showTemplate, showTopic, showTopicHandler } from './kapacitor-com
 import { silence } from './kapacitor-commands/silence.ts';
 import { summary } from './kapacitor-commands/summary.ts';
 import { disable, enable, reload } from './kapacitor-commands/status.ts';
+import { restore, versions } from './kapacitor-commands/versions.ts';
 
 const versionCommand: Command = {
   words: '',
@@ -37,6 +38,8 @@ export const kapacitor: Program = {
     enable,
     disable,
     reload,
+    versions,
+    restore,
     show,
     'show-template': showTemplate,
     'show-topic-handler': showTopicHandler,

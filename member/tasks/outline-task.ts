@@ -1,5 +1,5 @@
 /** Outlines a task as the API lists it. The host and the page know scripts only through this. */
-import type { KnownOutline, Outline } from '../health/routes/outline.ts';
+import type { KnownOutline, Outline, OutlinedTask, Selection } from '../health/routes/outline.ts';
 import type { WireValue } from '../base/values/wire-value.ts';
 import { fatalText } from '../pipeline/check/alert-traps.ts';
 import { inputShapes } from '../pipeline/check/shapes.ts';
@@ -7,6 +7,8 @@ import { noNames } from '../pipeline/editing/data-names.ts';
 import { readParameters } from '../pipeline/graph/parameters.ts';
 import { AlertNode } from '../pipeline/nodes/alert/alert.ts';
 import { outlineOf, outlineOfDefinition } from '../pipeline/outline/outline.ts';
+import { selectionOf } from '../pipeline/outline/selection.ts';
+import type { Dbrp } from '../pipeline/task-types.ts';
 import { defineWithStandIns } from '../pipeline/outline/stand-ins.ts';
 import { Lexer } from '../tick/syntax/lexer.ts';
 import { parseScript } from '../tick/syntax/parser.ts';
@@ -25,6 +27,24 @@ export interface TaskToOutline {
 export function outlineOfTask({ id, script, vars: json, isTemplate = false }: TaskToOutline): Outline {
   const vars = jsonVars(json as WireValue | undefined);
   return vars.ok ? outlineOf(id, script, { vars: vars.value, isTemplate }) : { known: 'nothing', why: 'not-compiled' };
+}
+
+/** For a judge of what a change does to open alerts. */
+export function outlinedTask(
+  task: TaskToOutline & { readonly dbrps: readonly Dbrp[] },
+  outline = outlineOfTask(task),
+): OutlinedTask {
+  const read = (): Selection | undefined => {
+    const vars = jsonVars(task.vars as WireValue | undefined);
+    if (outline.known === 'nothing' || !vars.ok) return undefined;
+
+    const { defined } = defineWithStandIns(task.script, { vars: vars.value });
+    const places = outline.dbrps.length > 0 ? outline.dbrps : task.dbrps;
+    return defined.ok ? selectionOf(defined.value.nodes, places) : undefined;
+  };
+
+  let selection: Selection | undefined;
+  return { id: task.id, outline, selection: () => (selection ??= read()) };
 }
 
 export interface Examined {

@@ -8,6 +8,21 @@ import { isWireObject } from '../base/values/wire-value.ts';
 
 export type TaskStatus = 'enabled' | 'disabled';
 
+/** Who makes a change. */
+export interface Saver {
+  /** The login. Empty if the member has no logins. */
+  readonly user: string;
+  /** The program that has sent the request, or the `[load]` folder. Empty if that is unknown. */
+  readonly client: string;
+}
+
+/** The save that has given a task its present script, template, databases and vars. */
+export interface Save extends Saver {
+  /** The version's number. A task's first one is 1. */
+  readonly number: number;
+  readonly timeNs: bigint;
+}
+
 export interface Task {
   readonly id: string;
   /** Empty if the task does not use a template. */
@@ -25,6 +40,8 @@ export interface Task {
   readonly createdNs: bigint;
   readonly modifiedNs: bigint;
   readonly lastEnabledNs: bigint | null;
+  /** Releases before 1.0.0 don't store it. Read it with `saveOf`. */
+  readonly save?: Save;
 }
 
 export interface Template {
@@ -63,7 +80,19 @@ export function rowOfTask(task: Task): JsonValue {
     created: task.createdNs.toString(),
     modified: task.modifiedNs.toString(),
     lastEnabled: task.lastEnabledNs === null ? null : task.lastEnabledNs.toString(),
+    ...(task.save === undefined ? {} : { save: rowOfSave(task.save) }),
   };
+}
+
+function rowOfSave({ number, timeNs, user, client }: Save): JsonValue {
+  return { number, time: timeNs.toString(), user, client };
+}
+
+function saveOfRow(row: unknown): Save | undefined {
+  const { number, time, user, client } = isObject(row) ? row : {};
+  const timeNs = nsOfRow(time);
+  const isValid = typeof number === 'number' && typeof user === 'string' && typeof client === 'string';
+  return isValid && timeNs !== null ? { number, timeNs, user, client } : undefined;
 }
 
 /**
@@ -74,6 +103,7 @@ export function taskOfRow(row: JsonValue): Task | undefined {
   if (!isWireObject(row)) return undefined;
   const { id, templateId, type, script, dbrps, vars, members, status, error, created, modified, lastEnabled } = row;
   const readVars = varsOfRow(vars);
+  const save = saveOfRow(row['save']);
   if (typeof id !== 'string' || typeof script !== 'string' || readVars === undefined) return undefined;
   if (type !== 'stream' && type !== 'batch') return undefined;
   if (status !== 'enabled' && status !== 'disabled') return undefined;
@@ -90,6 +120,7 @@ export function taskOfRow(row: JsonValue): Task | undefined {
     createdNs: nsOfRow(created) ?? 0n,
     modifiedNs: nsOfRow(modified) ?? 0n,
     lastEnabledNs: nsOfRow(lastEnabled),
+    ...(save !== undefined && { save }),
   };
 }
 

@@ -5,7 +5,7 @@ import { ConnectionDialogs } from '../features/connections/connection-dialogs.ts
 import { HomeScreen } from '../features/home/home-screen.tsx';
 import { StartingScreen } from '../features/home/starting-screen.tsx';
 import { Manual } from '../features/manual/manual.tsx';
-import { OpenQuestion } from '../features/tasks/change-rule/questions.tsx';
+import { OpenQuestion } from '../shared/change-rule/questions.tsx';
 import { UnfinishedChanges } from '../features/tasks/change-rule/unfinished-changes.tsx';
 import { followAppearance } from '../shared/app/appearance.ts';
 import { TabsContext, useTabs, useTabsState, type ClusterTabs } from '../shared/app/cluster-tabs.ts';

@@ -79,6 +79,7 @@ async function alignInLab(
     const name = onOneLine(named(itemName(item)));
     output.event({ event: 'aligned', member, ...item });
     output.text(item.error === null ? `done    ${name}` : `failed  ${name}: ${item.error}`);
+    if (item.warning !== undefined) output.trouble(item.warning);
   }
 
   if (items.some(({ kind }) => kind !== 'option')) await printSharing(client, member, output);

@@ -1,10 +1,10 @@
 /** A renamed task is added, and the old one stays. This finds the tasks that may then page for the same fault. */
-import { alertsIn } from '../../../member/health/routes/outline.ts';
+import { alertsIn, type OutlinedTask } from '../../../member/health/routes/outline.ts';
 import { namesOf } from '../../contract/connections.ts';
 import { withChecks, type Change } from '../change.ts';
 import { enabledTasks, type Definition } from '../definition.ts';
 import type { Extra } from '../folder/extras.ts';
-import type { Outlined, Outlines } from '../routes/outlines.ts';
+import type { Outlines } from '../routes/outlines.ts';
 import { isDeepStrictEqual } from 'node:util';
 
 /** Notes for each new task which tasks without a file may duplicate it. It is no warning, because other teams' tasks may rightly share a topic. */
@@ -30,13 +30,13 @@ export async function withLeftOverTasks(
   });
 }
 
-function shareTopic(a: Outlined, b: Outlined): boolean {
+function shareTopic(a: OutlinedTask, b: OutlinedTask): boolean {
   const topics = alertsIn(a.outline).map(({ topic }) => topic);
   return alertsIn(b.outline).some(({ topic }) => topic !== '' && topics.includes(topic));
 }
 
 /** Whether two scripts have the same handlers for the same measurement. Unrelated scripts often have the same handlers. */
-function shareHandlers(a: Outlined, b: Outlined): boolean {
+function shareHandlers(a: OutlinedTask, b: OutlinedTask): boolean {
   const handled = alertsIn(a.outline).filter(({ handlers }) => handlers.length > 0);
   return alertsIn(b.outline).some(({ name, handlers }) =>
     handled.some((alert) => alert.name === name && isDeepStrictEqual(alert.handlers, handlers)),
@@ -44,7 +44,7 @@ function shareHandlers(a: Outlined, b: Outlined): boolean {
 }
 
 /** Names the staying tasks whose alerts go where those of this task go. Undefined if there are none. */
-export function leftOverText(task: Outlined, staying: readonly Outlined[]): string | undefined {
+export function leftOverText(task: OutlinedTask, staying: readonly OutlinedTask[]): string | undefined {
   const others = staying.filter(
     (other) => other.id !== task.id && (shareTopic(task, other) || shareHandlers(task, other)),
   );

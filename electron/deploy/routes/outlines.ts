@@ -2,20 +2,25 @@
 import { digests } from '../../../member/api/hidden.ts';
 import type { WireValue } from '../../../member/base/values/wire-value.ts';
 import { wiringOf, type Services, type Wiring } from '../../../member/handlers/routes/routes.ts';
-import type { Outline } from '../../../member/health/routes/outline.ts';
-import { compileOutline, turnTaker } from '../../watch/outlines.ts';
+import type { Outline, OutlinedTask } from '../../../member/health/routes/outline.ts';
+import { compileOutline, loadCompiler, turnTaker } from '../../watch/outlines.ts';
 import { notShown } from '../folder/digests.ts';
 import type { HandlerDefinition, TaskDefinition, TemplateDefinition } from '../server/definitions.ts';
 
 /** Whether part of a text was hidden from a login that may only plan. Such a script may compile, and mean something else. */
 export const hasHiddenPart = (text: string): boolean => text.includes(notShown) || text.search(digests) >= 0;
 
+type TaskVersion = Pick<TaskDefinition, 'id' | 'script'> & {
+  readonly vars: unknown;
+  readonly dbrps: Readonly<TaskDefinition['dbrps']>;
+};
+
 export class Outlines {
   readonly #cache = new Map<string, Outline>();
   readonly #giveWay = turnTaker();
 
   /** Compiles a script into its outline, which says what it reads and where its alerts go. */
-  async compile(definition: TaskDefinition | TemplateDefinition): Promise<Outline> {
+  async compile(definition: TaskVersion | TemplateDefinition): Promise<Outline> {
     const { id, script } = definition;
     const vars = 'vars' in definition ? (definition.vars as WireValue) : undefined;
     const key = `${id}\n${JSON.stringify(vars)}\n${script}`;
@@ -30,17 +35,11 @@ export class Outlines {
     return outline;
   }
 
-  async compileAll(tasks: readonly TaskDefinition[]): Promise<readonly Outlined[]> {
-    const results: Outlined[] = [];
-    for (const task of tasks) results.push({ id: task.id, outline: await this.compile(task) });
+  async compileAll(tasks: readonly TaskVersion[]): Promise<readonly OutlinedTask[]> {
+    const results: OutlinedTask[] = [];
+    for (const task of tasks) results.push((await loadCompiler()).outlinedTask(task, await this.compile(task)));
     return results;
   }
-}
-
-/** A task's ID with its outline. */
-export interface Outlined {
-  readonly id: string;
-  readonly outline: Outline;
 }
 
 /** Indexes handlers by topic, so that routes can be followed. `unread` are the topics that have handlers besides these. */

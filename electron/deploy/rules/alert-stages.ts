@@ -9,9 +9,8 @@ import { err, ok } from '../../../member/base/errors/result.ts';
 import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { operands } from '../../contract/kapacitor-command.ts';
 import type { RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
-import { strandedBy, type OpenAlert } from '../../contract/stranded.ts';
+import { mayHaveRaised, type OpenAlert } from '../../contract/consequences.ts';
 import { Outlines } from '../routes/outlines.ts';
-import type { TaskDefinition } from '../server/definitions.ts';
 import { fetchOpenEvents } from '../server/open-events.ts';
 import { failureCause } from '../server/read-failure.ts';
 import { fewOf, type RuleCluster, type RuleRun, type Stage } from './rule-run.ts';
@@ -26,10 +25,11 @@ export const noAlerts: RuleAlerts = { alerts: [], unknown: null };
 export const nobodyAnswers: RuleFailure = { member: null, message: 'No member is responding' };
 
 interface AlertScope {
-  readonly tasks: readonly string[];
+  /** With `all`, every alert in the topics counts. */
+  readonly tasks: readonly string[] | 'all';
   readonly topics: readonly string[];
   /** An original doesn't say which task has raised an alert. Without these, all alerts in the topics count there. */
-  readonly versions?: readonly TaskDefinition[];
+  readonly versions?: Parameters<Outlines['compileAll']>[0];
 }
 
 export async function fetchRuleAlerts(
@@ -43,10 +43,11 @@ export async function fetchRuleAlerts(
 
   const hasUnnamed = lists.some(({ list }) => list.ok && list.value.some(({ task }) => task === undefined));
   const outlined = hasUnnamed && scope.versions !== undefined ? await new Outlines().compileAll(scope.versions) : null;
-  const taskIds = new Set(scope.tasks);
+  const taskIds = new Set(scope.tasks === 'all' ? [] : scope.tasks);
   const isOfRule = (alert: OpenAlert): boolean => {
+    if (scope.tasks === 'all') return scope.topics.includes(alert.topic);
     if (alert.task !== undefined) return taskIds.has(alert.task);
-    return outlined === null ? scope.topics.includes(alert.topic) : strandedBy(alert, outlined, []) !== undefined;
+    return outlined === null ? scope.topics.includes(alert.topic) : outlined.some((task) => mayHaveRaised(task, alert));
   };
 
   const alerts = new Map<string, RuleAlert>();

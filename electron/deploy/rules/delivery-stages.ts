@@ -1,11 +1,14 @@
 /** The stages of a rule's change that wait for its receivers. */
 import { listFiring, sendRefusedAgain } from '../../../member/api/routes/alerts.ts';
+import { giveUpBacklogs } from '../../../member/api/routes/task-past.ts';
 import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import type { IntentOf, RuleAlert, RuleFailure } from '../../contract/rule-change.ts';
+import { failureCause } from '../server/read-failure.ts';
 import { resendMoved } from '../write/moved-alerts.ts';
 import { awaitDelivery, type Delivery, type DeliveryQuestion } from '../write/undelivered.ts';
 import { asFailure } from './handler-stages.ts';
 import { fewOf, type RuleCluster, type Stage } from './rule-run.ts';
+import { awaitSpread } from './task-stages.ts';
 
 type AlertName = Pick<RuleAlert, 'topic' | 'id'>;
 
@@ -53,6 +56,26 @@ export function scriptDeliveryStages(
     return findings.length > 0 ? findings.map(asFailure) : verify();
   };
   return [{ left, commands: [], canForce: true, canGiveUp: true, run }];
+}
+
+/** Drops what a removed task's handlers have yet to send, if the user has given that up. Members would go on trying. */
+export function giveUpStages(intent: IntentOf<'delete' | 'rename'>): readonly Stage[] {
+  if (intent.givesUpAlerts !== true) return [];
+
+  const run: Stage['run'] = async ({ cluster, notes }) => {
+    await awaitSpread(cluster, intent);
+
+    for (const member of cluster.answering()) {
+      const answer = await cluster.api(member).send(giveUpBacklogs(intent.id));
+      if (!answer.ok)
+        notes.push({
+          text: `${member} may still send the waiting alerts: ${failureCause(answer.error)}.`,
+          isBad: true,
+        });
+    }
+    return [];
+  };
+  return [{ left: 'The waiting alerts may still be sent.', commands: [], run }];
 }
 
 /** The members may take long to send a refused OK again, or never do. If this fails, the wait finds the refusal again. */

@@ -1,14 +1,14 @@
-/** Plans the deletion of a rule, of a template or of earlier destinations, and the undo of a deletion. */
+/** Plans the deletion of a rule or of a template, and the undo of a deletion. */
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { IntentOf, RuleChoice, RuleFailure, RuleIntent, RuleTargets } from '../../contract/rule-change.ts';
-import { isFormerHandler } from '../../contract/rule-handler.ts';
-import { clearReasons } from '../../contract/stranded.ts';
+import { clearReasons } from '../../contract/consequences.ts';
 import { isSameDefinition, isTask, nameOfDefinition } from '../definition.ts';
 import type { TaskDefinition, TemplateDefinition } from '../server/definitions.ts';
 import { fetchDefinition } from '../write/writer.ts';
 import { chosenAlerts, clearStages, isOfScript, withRecheck } from './alert-stages.ts';
-import { scriptDeliveryStages } from './delivery-stages.ts';
-import { distinctHandlers, fetchHandlers, retireStages, saveStages, type MemberHandler } from './handler-stages.ts';
+import { giveUpStages, scriptDeliveryStages } from './delivery-stages.ts';
+import { forgetStages, inheritStages } from './past-stages.ts';
+import { distinctHandlers, retireStages, saveStages, type MemberHandler } from './handler-stages.ts';
 import type { RuleChange, RuleCluster, RuleRun, Stage } from './rule-run.ts';
 import { fetchSavedRule, fetchScriptTopics } from './saved-rule.ts';
 import { onlyVersions } from './seen-versions.ts';
@@ -49,7 +49,12 @@ export async function planDelete(cluster: RuleCluster, intent: IntentOf<'delete'
     const prepare = (run: RuleRun) => awaitSpread(run.cluster, intent).then(() => inTopics);
 
     const deletion = withRecheck(
-      [taskStage({ targets: intent, writes, done: 'deleted' }), ...clearStages(inTopics, { reasonFor, prepare })],
+      [
+        taskStage({ targets: intent, writes, done: 'deleted' }),
+        ...giveUpStages(intent),
+        ...forgetStages(cluster, intent),
+        ...clearStages(inTopics, { reasonFor, prepare }),
+      ],
       { tasks: [id], topics, versions: [...versions.values()], known: open, stops: true },
     );
     const isUnknown = open.unknown !== null;
@@ -117,7 +122,12 @@ export async function planRestore(cluster: RuleCluster, intent: IntentOf<'restor
   });
 
   const answering = intent.handlers.filter(({ member }) => cluster.answering().includes(member));
-  const stages = () => [...saveStages(answering).stages, taskStage({ targets: intent, writes, done: 'restored' })];
+  const past = [...definitions.values()].some(isTask) ? inheritStages(intent, intent.id) : [];
+  const stages = () => [
+    ...saveStages(answering).stages,
+    taskStage({ targets: intent, writes, done: 'restored' }),
+    ...past,
+  ];
   return ok({ title: `Restoring ${intent.id}`, retry: { ...intent, isRetry: true }, stages, unread });
 }
 
@@ -140,19 +150,5 @@ export async function planTemplateDeletion(cluster: RuleCluster, intent: IntentO
     stages: () => [taskStage({ targets: intent, writes, done: 'deleted' })],
     undo: (members) => restoreIntent(intent, members, versions),
     unread,
-  });
-}
-
-export async function planRetirement(cluster: RuleCluster, intent: IntentOf<'retire'>): Planned {
-  const { id } = intent;
-  const inTopics = await fetchHandlers(cluster, intent.topics);
-  if (!inTopics.ok) return inTopics;
-
-  const formers = inTopics.value.filter(({ handler }) => isFormerHandler(handler, id));
-  return ok({
-    title: `Removing the old destination of ${id}`,
-    retry: { ...intent, isRetry: true },
-    stages: () => retireStages(formers, { targets: intent, isNeededBy: () => false, isUnknown: false }),
-    leaving: distinctHandlers(formers),
   });
 }

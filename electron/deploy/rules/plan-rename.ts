@@ -5,7 +5,7 @@ import { updateTask } from '../../../member/api/routes/tasks.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { inlineTopicName, taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { levelsOfMatch, topicsFrom } from '../../../member/handlers/routes/routes.ts';
-import { alertsIn } from '../../../member/health/routes/outline.ts';
+import { alertsIn, type OutlinedTask } from '../../../member/health/routes/outline.ts';
 import {
   unreachableName,
   type IntentOf,
@@ -15,7 +15,7 @@ import {
   type RuleHandler,
 } from '../../contract/rule-change.ts';
 import { renamedHandler } from '../../contract/rule-handler.ts';
-import { clearReasons, strandedBy, type OpenAlert, type Outlined } from '../../contract/stranded.ts';
+import { clearReasons, consequenceFinder, type OpenAlert } from '../../contract/consequences.ts';
 import { isSameDefinition } from '../definition.ts';
 import { Outlines, wiringFor } from '../routes/outlines.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
@@ -23,7 +23,8 @@ import { fetchLastChanges } from '../server/last-changes.ts';
 import { failureCause } from '../server/read-failure.ts';
 import { probeReplacement } from '../write/writer.ts';
 import { afterStop, chosenAlerts, clearStages, fetchRuleAlerts, withRecheck } from './alert-stages.ts';
-import { scriptDeliveryStages } from './delivery-stages.ts';
+import { giveUpStages, scriptDeliveryStages } from './delivery-stages.ts';
+import { inheritStages } from './past-stages.ts';
 import { distinctHandlers, fetchHandlers, retireStages, saveStages } from './handler-stages.ts';
 import type { RuleChange, RuleCluster, RuleRun, Stage } from './rule-run.ts';
 import { fetchSavedRule, fetchScriptTopics } from './saved-rule.ts';
@@ -69,8 +70,8 @@ export async function planRename(cluster: RuleCluster, intent: Rename): Promise<
   const before = await outlines.compileAll(versions);
   const after = await outlines.compileAll(versions.map((task) => ({ ...task, id: newName })));
   const { alerts, unknown } = afterStop(rule.value.open);
-  const isStranded = (alert: OpenAlert): boolean =>
-    versions.length === 0 || strandedBy(alert, before, after) !== undefined;
+  const consequenceFor = consequenceFinder({ gone: before, running: after });
+  const isStranded = (alert: OpenAlert): boolean => versions.length === 0 || consequenceFor(alert) !== null;
   const takenOver = starts.length === 0 ? [] : alerts.filter((alert) => !isStranded(alert));
   const isLeftBehind = (alert: OpenAlert): boolean => isStranded(alert) && !hasTwinIn(takenOver, alert, before);
   const leftBehind = alerts.filter(isLeftBehind);
@@ -90,6 +91,8 @@ export async function planRename(cluster: RuleCluster, intent: Rename): Promise<
     const overlap = scriptTopics.length === 0 ? [] : [...start, ...waits];
     const renaming = [
       taskStage({ targets: intent, writes, done, onRefused: starts.length === 0 ? onRefused : undefined }),
+      ...giveUpStages(intent),
+      ...inheritStages({ ...intent, id: newName }, id),
       ...clearStages(chosen, { reasonFor: () => clearReasons.renamed(id, newName), prepare }),
     ];
 
@@ -121,7 +124,7 @@ export async function planRename(cluster: RuleCluster, intent: Rename): Promise<
  * Whether the node of a script's alert has the same alert in its topic. A new task that takes that one over also sends its
  * OK to the script's handlers.
  */
-function hasTwinIn(takenOver: readonly OpenAlert[], alert: OpenAlert, tasks: readonly Outlined[]): boolean {
+function hasTwinIn(takenOver: readonly OpenAlert[], alert: OpenAlert, tasks: readonly OutlinedTask[]): boolean {
   const owners = tasks.filter(({ id }) => id === taskOfTopic(alert.topic));
   const nodes = owners.flatMap(({ id, outline }) => {
     const all = alertsIn(outline);

@@ -10,7 +10,7 @@ import { topicsIn } from '../../../member/health/routes/outline.ts';
 import { defineWords } from '../../contract/kapacitor-command.ts';
 import type { IntentOf, RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
 import { asFormerHandler, isFormerHandler, isSameReceiver } from '../../contract/rule-handler.ts';
-import { alertTopicsOf, clearReasons } from '../../contract/stranded.ts';
+import { clearReasons } from '../../contract/consequences.ts';
 import { compileOutline } from '../../watch/outlines.ts';
 import { isSameDefinition } from '../definition.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
@@ -34,6 +34,8 @@ import {
   saveStages,
   type MemberHandler,
 } from './handler-stages.ts';
+import { judgeSave, type JudgedSave } from './judge-save.ts';
+import { recordStages } from './past-stages.ts';
 import { fewOf, type RuleChange, type RuleCluster, type RuleRun, type Stage } from './rule-run.ts';
 import {
   awaitSpread,
@@ -49,7 +51,9 @@ import {
 type Save = IntentOf<'save'>;
 
 export async function planSave(cluster: RuleCluster, intent: Save): Promise<Result<RuleChange, RuleFailure>> {
-  const { id, content, oldHandler, newHandler, affected } = intent;
+  const { id, content, oldHandler, newHandler } = intent;
+  const judged = await judgeSave(intent);
+  const affected = judged?.affected;
 
   const before = new Map<string, TaskDefinition>();
   const { writes, unread } = await planWrites(intent.members, (member) =>
@@ -65,6 +69,10 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
   const listsRedirected = isRedirected && cluster.answering().some(cluster.isOriginal);
   const scope = affected ?? (listsRedirected ? { tasks: [id], topics, versions: [...before.values()] } : null);
   const open = scope === null ? noAlerts : await fetchRuleAlerts(cluster, scope);
+  const staysAtOld = ({ canClear, topic }: RuleAlert): boolean =>
+    isRedirected && !canClear && topic === oldHandler?.topic;
+  const alerts = open.alerts.flatMap((alert) => judged?.leftBehind(alert) ?? (staysAtOld(alert) ? alert : []));
+  const isLeftBehind = (alert: RuleAlert): boolean => judged?.leftBehind(alert)?.reason?.isCertain === true;
 
   const held = inTopics.value.filter(
     ({ handler }) => handler.topic === oldHandler?.topic && handler.id === oldHandler.id,
@@ -72,7 +80,7 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
   const leaving = isRedirected ? [] : held;
   const enabledOn = [...before].filter(([, { status }]) => status === 'enabled').map(([member]) => member);
   const isNew = before.size === 0 && intent.isRetry !== true;
-  const isMoved = await changesTopics(intent);
+  const isMoved = judged?.isMoved === true;
 
   const stages = (choice: RuleChoice): readonly Stage[] => {
     const destination = new Destination(cluster, intent, inTopics.value, choice);
@@ -82,22 +90,23 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
     const handsOver = !isRedirected && !isNew;
 
     const keepsOld = (intent.staying?.length ?? 0) > 0;
-    const picked = intent.isForced === true ? [] : chosenAlerts(open.alerts, choice);
+    const picked = intent.isForced === true ? [] : chosenAlerts(alerts, choice);
     const chosen = isMoved ? withoutForwarded(picked, affected?.topics ?? []) : picked;
     const moved =
       isMoved && !keepsOld
         ? [...(intent.cleared ?? []), ...chosen.map((alert) => ({ topic: alert.topic, id: alert.id }))]
         : [];
-    const clears = planClears(intent, chosen, moved);
+    const clears = planClears(intent, affected, chosen, moved);
 
     return [
       ...(handsOver ? destination.withReads(added.stages) : added.stages),
       taskStage({ targets: intent, writes, done: 'saved', onRefused }),
+      ...(content.isTemplate === true ? [] : recordStages(cluster, intent, [...before.values()])),
       ...(isRedirected ? destination.redirectStages(held) : []),
       ...(handsOver ? destination.handOverStages() : []),
       ...(affected === undefined || keepsOld
         ? clears
-        : withRecheck(clears, { ...affected, known: open, stops: false })),
+        : withRecheck(clears, { ...affected, known: open, stops: false, isLeftBehind })),
       ...resendStages(moved, affected?.tasks ?? []),
       ...retireStages(leaving, {
         targets: intent,
@@ -114,7 +123,8 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
     retry,
     stages,
     unread,
-    ...open,
+    alerts,
+    unknown: open.unknown,
     leaving: oldHandler === undefined ? [] : [oldHandler],
   });
 }
@@ -136,16 +146,6 @@ function withoutForwarded(alerts: readonly RuleAlert[], ownTopics: readonly stri
   const isOwn = ({ topic }: RuleAlert): boolean => ownTopics.includes(topic) || taskOfTopic(topic) !== undefined;
   const ownIds = new Set(alerts.filter(isOwn).map(({ id }) => id));
   return alerts.filter((alert) => isOwn(alert) || !ownIds.has(alert.id));
-}
-
-/** Whether the new version has its alerts in other topics than the old one. */
-async function changesTopics({ content, affected }: Save): Promise<boolean> {
-  if (affected === undefined) return false;
-
-  const { id, script, vars, isTemplate = false } = content;
-  const outline = await compileOutline({ id, script, vars: vars ?? {}, isTemplate });
-  const topics = new Set(affected.tasks.flatMap((task) => alertTopicsOf({ id: task, outline })));
-  return topics.size !== affected.topics.length || affected.topics.some((topic) => !topics.has(topic));
 }
 
 async function planTemplate(
@@ -201,8 +201,13 @@ function wantedTask(
 }
 
 /** Runs once every member has the new script, so that none raises the ended alerts again. */
-function planClears(intent: Save, chosen: readonly RuleAlert[], moved: Save['cleared']): readonly Stage[] {
-  const { id, content, affected, staying = [] } = intent;
+function planClears(
+  intent: Save,
+  affected: JudgedSave['affected'] | undefined,
+  chosen: readonly RuleAlert[],
+  moved: Save['cleared'],
+): readonly Stage[] {
+  const { id, content, staying = [] } = intent;
 
   const prepare = async (run: RuleRun): Promise<readonly RuleAlert[]> => {
     if (staying.length > 0) {

@@ -13,7 +13,8 @@ import {
   type RulePlan,
   type UnfinishedChange,
 } from '../../contract/rule-change.ts';
-import { planDelete, planRestore, planRetirement, planTemplateDeletion } from './plan-delete.ts';
+import { planDelete, planRestore, planTemplateDeletion } from './plan-delete.ts';
+import { planReaddress } from './plan-readdress.ts';
 import { planRename } from './plan-rename.ts';
 import { planSave } from './plan-save.ts';
 import { planDisable, planEnable, planReload } from './plan-switch.ts';
@@ -154,8 +155,8 @@ function planRuleChange(cluster: RuleCluster, intent: RuleIntent): Promise<Resul
       return planRestore(cluster, intent);
     case 'delete-template':
       return planTemplateDeletion(cluster, intent);
-    case 'retire':
-      return planRetirement(cluster, intent);
+    case 'readdress':
+      return planReaddress(cluster, intent);
     case 'enable':
       return planEnable(intent);
     case 'disable':

@@ -14,6 +14,7 @@ import type {
   RulePlan,
 } from '../../contract/rule-change.ts';
 import type { Clock } from '../write/undelivered.ts';
+import type { OwnVersions } from './own-versions.ts';
 
 /** The members in which a rule is changed. */
 export interface RuleCluster {
@@ -23,6 +24,8 @@ export interface RuleCluster {
   /** True if the member is known to be an original. */
   readonly isOriginal: (member: string) => boolean;
   readonly clock: Clock;
+  /** Where the app keeps the versions of an original's rules. */
+  readonly ownVersions?: OwnVersions | undefined;
 }
 
 /** A command that a stage may send. Each of `words` has the arguments of one `kapacitor` command. */

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import type { RuleFailure, RuleHandler, RuleIntent, SeenVersions } from '../../contract/rule-change.ts';
-import { handlerIdOf, isFormerHandler, renamedHandler } from '../../contract/rule-handler.ts';
+import { handlerIdOf, renamedHandler } from '../../contract/rule-handler.ts';
 import { isHandler, isTask, withSortedKeys, type Definition } from '../definition.ts';
 import { fetchDefinition } from '../write/writer.ts';
 import { fetchHandlers } from './handler-stages.ts';
@@ -77,7 +77,7 @@ type Parts = Result<readonly Part[], string>;
 async function fetchParts(cluster: RuleCluster, member: string, intent: RuleIntent): Promise<Parts> {
   if (isOfTemplate(intent)) return fetchTemplateParts(cluster, member, intent);
 
-  const tasks = await fetchTaskParts(cluster, member, intent);
+  const tasks = intent.kind === 'readdress' ? ok([]) : await fetchTaskParts(cluster, member, intent);
   if (!tasks.ok) return tasks;
 
   const topics = handlerTopics(intent).filter((topic) => taskOfTopic(topic) === undefined);
@@ -143,12 +143,13 @@ function isOfTemplate(intent: RuleIntent): boolean {
 
 function handlerTopics(intent: RuleIntent): readonly string[] {
   if (intent.kind === 'save') return [intent.oldHandler, intent.newHandler].flatMap((handler) => handler?.topic ?? []);
+  if (intent.kind === 'readdress') return [intent.oldHandler.topic];
   if (intent.kind === 'restore') return intent.handlers.map(({ handler }) => handler.topic);
   return intent.kind !== 'disable' && 'topics' in intent ? intent.topics : [];
 }
 
 function isAffected(handler: RuleHandler, intent: RuleIntent): boolean {
-  if (intent.kind === 'retire') return isFormerHandler(handler, intent.id);
+  if (intent.kind === 'readdress') return handler.id === intent.id;
   if (intent.kind === 'rename' && handler.id === handlerIdOf(intent.newName)) return true;
   return handler.id === handlerIdOf(intent.id);
 }

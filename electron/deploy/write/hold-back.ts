@@ -4,12 +4,12 @@
  */
 import { inlineTopicName } from '../../../member/base/rules/script-topic.ts';
 import { topicsFrom, type Wiring } from '../../../member/handlers/routes/routes.ts';
-import { alertsIn } from '../../../member/health/routes/outline.ts';
+import { alertsIn, type OutlinedTask } from '../../../member/health/routes/outline.ts';
 import { canRollOut } from '../../contract/connections.ts';
 import { type Step, errorCheck, withChecks, withDependentsBlocked, type Change, type Member } from '../change.ts';
 import { tasksAfter } from '../checks/tasks-after.ts';
 import { affectedTasks, enabledTasks, groupDefinitions, isHandler } from '../definition.ts';
-import { type Outlined, Outlines, wiringFor } from '../routes/outlines.ts';
+import { Outlines, wiringFor } from '../routes/outlines.ts';
 import type { HandlerDefinition, TaskDefinition } from '../server/definitions.ts';
 
 /** For each change, the new and changed handlers that its alerts reach. */
@@ -60,7 +60,7 @@ function topicsAfterHandler(handler: HandlerDefinition, wiring: Wiring): readonl
 }
 
 /** The topics that a rule's alerts reach, directly or not. */
-function topicsAfterRule({ id, outline }: Outlined, wiring: Wiring): readonly string[] {
+function topicsAfterRule({ id, outline }: OutlinedTask, wiring: Wiring): readonly string[] {
   const firstTopics = alertsIn(outline).flatMap(({ topic, node }) => [topic, inlineTopicName(id, node)]);
   return firstTopics.flatMap((topic) => topicsFrom(topic, wiring));
 }

@@ -3,13 +3,15 @@
  * it is confirmed, logged and shown like any other.
  */
 import { ApiClient, type Transport } from '../../../member/api/client.ts';
+import { basePath } from '../../../member/api/paths.ts';
 import { err, ok } from '../../../member/base/errors/result.ts';
-import { kapacitorCommand } from '../../contract/kapacitor-command.ts';
+import { kapacitorCommand, withoutSecret } from '../../contract/kapacitor-command.ts';
 import { areOriginals } from '../../contract/originals.ts';
-import { inSequence } from '../../contract/shell-word.ts';
+import { commandLine, curl, inSequence } from '../../contract/shell-word.ts';
 import type { HostState } from '../../contract/state.ts';
 import { RuleChanges, withUnrecorded, type UnfinishedRecord } from '../../deploy/rules/rule-changes.ts';
 import type { RuleCluster } from '../../deploy/rules/rule-run.ts';
+import { fetchRuleVersions } from '../../deploy/rules/rule-versions.ts';
 import { HostFailure } from '../host-failure.ts';
 import type { CallGroup } from './call-group.ts';
 
@@ -17,14 +19,21 @@ interface RuleCallsOptions {
   readonly state: () => HostState;
   readonly api: CallGroup<'api'>;
   readonly record: UnfinishedRecord;
+  readonly ownVersions?: RuleCluster['ownVersions'];
 }
 
-export function ruleCalls({ state, api, record }: RuleCallsOptions): CallGroup<'rule'> {
+export function ruleCalls({ state, api, record, ownVersions }: RuleCallsOptions): CallGroup<'rule'> {
   const changes = new RuleChanges(record);
   const memberNamed = (name: string) => state().members.find((member) => member.name === name);
 
   const lineOf = (member: string, commands: readonly (readonly string[])[]): string =>
     inSequence(commands.map((words) => kapacitorCommand(memberNamed(member), ...words)));
+
+  /** For a request that no `kapacitor` command sends. Those have no secret in their body. */
+  const curlLine = (member: string, method: string, path: string, body: string | null): string => {
+    const url = withoutSecret(memberNamed(member)?.api ?? '') + basePath + path;
+    return commandLine(curl, '-X', method, url, ...(body === null ? [] : ['-d', body]));
+  };
 
   const transportTo =
     (member: string, confirmed: string | undefined, unrecorded: string[]): Transport =>
@@ -34,7 +43,7 @@ export function ruleCalls({ state, api, record }: RuleCallsOptions): CallGroup<'
 
         const { method, path, json } = request;
         const body = json === undefined ? null : JSON.stringify(json);
-        const command = lineOf(member, commands);
+        const command = commands.length > 0 ? lineOf(member, commands) : curlLine(member, method, path, body);
         const answer = await api['api.change']({ member, method, path, body, command, confirmed });
         if (answer.unrecorded !== undefined) unrecorded.push(answer.unrecorded);
         return ok(answer);
@@ -53,6 +62,7 @@ export function ruleCalls({ state, api, record }: RuleCallsOptions): CallGroup<'
       if (host.connection === null) return !host.lab.plan.isBundled;
       return areOriginals(host) || memberNamed(member)?.survey?.isOriginal === true;
     },
+    ownVersions,
     clock: { now: () => Date.now(), wait: (ms) => new Promise((resolve) => setTimeout(resolve, ms)) },
   });
 
@@ -73,6 +83,11 @@ export function ruleCalls({ state, api, record }: RuleCallsOptions): CallGroup<'
 
       const [cause] = unrecorded;
       return cause === undefined ? outcome : withUnrecorded(outcome, cause);
+    },
+    async 'rule.versions'({ id }) {
+      const read = await fetchRuleVersions(clusterFor(), id);
+      if (!read.ok) throw new HostFailure('unreachable', read.error.message, read.error.member);
+      return read.value;
     },
     'rule.unfinished': () => changes.unfinished(),
     'rule.dismiss': ({ id }) => record.forget(id).then(() => null),

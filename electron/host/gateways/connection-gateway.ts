@@ -28,6 +28,7 @@ import {
 } from '../../contract/connections.ts';
 import { requests, type ClusterCalls, type RequestInput, type RequestOutput } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
+import { OwnVersions, ownVersionsFileOf } from '../../deploy/rules/own-versions.ts';
 import { unfinishedFile, unfinishedFileOf } from '../../deploy/rules/unfinished-file.ts';
 import { fetchClusterInflux, type InfluxAccess } from '../../deploy/server/influx-access.ts';
 import type { LongWork } from '../../deploy/server/reached-member.ts';
@@ -79,6 +80,9 @@ export class ConnectionGateway implements WireServer {
   private readonly wire: WireServer;
   private readonly listeners = new Set<(noticed: readonly Noticed[]) => void>();
   private readonly pages = new Set<() => void>();
+  private readonly ownVersions = new OwnVersions(() =>
+    ownVersionsFileOf(dirname(this.options.changesFile), this.options.settings.name),
+  );
   private readonly rollouts: Rollouts;
   private readonly terminals: RemoteTerminals;
   private readonly logs = new RemoteLogs();
@@ -97,6 +101,7 @@ export class ConnectionGateway implements WireServer {
     this.views = new ViewProgram(programs);
     this.store = new StateStore(connectionHost(settings, host, version));
     this.rollouts = new Rollouts({
+      ownVersions: this.ownVersions,
       store: this.store,
       name: settings.name,
       home: dirname(options.changesFile),
@@ -321,7 +326,7 @@ export class ConnectionGateway implements WireServer {
     };
     const record = unfinishedFile(() => unfinishedFileOf(dirname(changesFile), settings.name), onTrouble);
 
-    const changes = ruleCalls({ state: () => this.store.state, api, record });
+    const changes = ruleCalls({ state: () => this.store.state, api, record, ownVersions: this.ownVersions });
     return { ...api, 'api.read': (order) => this.readUnlessLost(order), ...changes };
   }
 

@@ -12,6 +12,7 @@ import type { Programs } from '../../system/programs.ts';
 import type { RemoteMembers } from '../../connections/remote-comparison.ts';
 import { lastRolloutFile, readLastRollout } from '../../deploy/lab/last-rollout.ts';
 import { prepareRollout, prepareUndo } from '../../lab/prepare-rollout.ts';
+import type { OwnVersions } from '../../deploy/rules/own-versions.ts';
 import { reviewedChanges, shownChange } from '../../deploy/review.ts';
 import { Rollout, type RolloutMember } from '../../deploy/write/rollout.ts';
 import { HostFailure } from '../host-failure.ts';
@@ -29,6 +30,8 @@ interface RolloutsOptions {
   readonly labOf: (name: string) => LabFolder | null;
   readonly programs: RolloutPrograms;
   readonly members: () => RemoteMembers;
+  /** Gets the tasks that a rollout has saved on originals. */
+  readonly ownVersions: OwnVersions;
   /** Called when a rollout has ended or has failed to start. */
   readonly onIdle: () => void;
 }
@@ -122,7 +125,12 @@ export class Rollouts {
       lab,
       members: members.map((member) => ({ ...member, ...this.earlier.get(member.name) })),
       changes: chosen.value,
-      record,
+      record: async (done) => {
+        const isOnOriginals = members.every(({ before }) => before.ignoresMembers === true);
+        const recorded = await record(done);
+        if (isOnOriginals) await this.options.ownVersions.recordChanges(done);
+        return recorded;
+      },
       alerts,
       routes,
       sharesHandlers: this.options.members().isCluster,

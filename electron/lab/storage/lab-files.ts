@@ -23,6 +23,7 @@ export const labFiles = {
   pendingProfile: (dir: string) => join(dir, 'pending.kaplab'),
   exercise: (dir: string) => join(dir, 'exercise.json'),
   ruleChanges: (dir: string) => join(dir, 'rule-changes.json'),
+  ruleVersions: (dir: string) => join(dir, 'rule-versions.json'),
   memberConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf'),
   previousConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf.previous'),
   memberLog: (dir: string, name: string) => join(dir, name, 'kapacitord.log'),

@@ -39,6 +39,7 @@ export const formatVersions = {
   environment: 1,
   drafts: 1,
   ruleChanges: 1,
+  ruleVersions: 1,
 } as const;
 
 /** The reason to refuse a parsed file, or undefined if it is not newer. `key` is the property with the version. */

@@ -47,6 +47,8 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/cluster/observations': 'api',
   '/kapacitor/v1/cluster/removed': 'api',
   '/kapacitor/v1/cluster/tasks/': 'api',
+  '/kapacitor/v1/cluster/task-versions/': 'api',
+  '/kapacitor/v1/cluster/task-backlogs/': 'api',
   '/kapacitor/v1/cluster/topics': 'api',
   '/kapacitor/v1/cluster/duties': 'api',
   '/kapacitor/v1/cluster/receivers': 'api',
@@ -101,6 +103,7 @@ const reading = [
   ...['', '/duties', '/events', '/loaded', '/observations', '/receivers', '/shared-tasks', '/topics', '/traffic'].map(
     (path) => `cluster${path}`,
   ),
+  'cluster/task-versions/',
   'debug/vars',
   'tasks',
   'tasks/',

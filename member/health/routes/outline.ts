@@ -105,6 +105,24 @@ export interface AlertSource {
   readonly isSentOnce?: boolean;
 }
 
+/** Which points a script's alerts depend on. */
+export interface Selection {
+  /** Equal for scripts that read the same data, and group it in the same way. */
+  readonly input: string;
+  /** Each condition by its text, with whether a point that has these tags meets it. Undefined if the tags can't decide that. */
+  readonly filters: ReadonlyMap<string, (tags: Readonly<Record<string, string>>) => boolean | undefined>;
+  /** False only if no point with these tags gets through to an alert node. */
+  readonly mayAlertOn: (tags: Readonly<Record<string, string>>) => boolean;
+}
+
+/** One version of a task. */
+export interface OutlinedTask {
+  readonly id: string;
+  readonly outline: Outline;
+  /** It compiles the script again at its first call. Undefined if the script is unknown. */
+  readonly selection: () => Selection | undefined;
+}
+
 /** A script's alert nodes. Empty if the script is unknown. */
 export function alertsIn(outline: Outline): readonly OutlinedAlert[] {
   return outline.known === 'nothing' ? [] : outline.alerts;

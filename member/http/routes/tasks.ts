@@ -6,7 +6,7 @@ import type { JudgedTask } from '../../health/tasks/task-report.ts';
 import type { DotView } from '../../pipeline/run.ts';
 import { badRequest } from '../../tasks/api-error.ts';
 import { inOrder } from '../../tasks/catalog.ts';
-import type { Task, Template } from '../../tasks/task.ts';
+import type { Saver, Task, Template } from '../../tasks/task.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
 import { basePath, wholeTasksPath } from '../../api/paths.ts';
 import { failure, json, type Exchange, type PlainReply } from '../exchange.ts';
@@ -47,7 +47,7 @@ export function taskRoutes(api: TaskApi, runningReplay: RunningReplay, healthOf:
   const replaceTask = (exchange: Exchange): Promise<PlainReply> =>
     changeTask(exchange, async (body) =>
       isWireObject(body) && idIn(exchange) !== ''
-        ? api.replaceTask(idIn(exchange), body)
+        ? api.replaceTask(idIn(exchange), body, saverOf(exchange))
         : err(badRequest('must specify a task id on the path, and the task as a JSON object')),
     );
   return [
@@ -58,16 +58,20 @@ export function taskRoutes(api: TaskApi, runningReplay: RunningReplay, healthOf:
       kind: 'task',
       list: (exchange) => listTasks(exchange, api, healthOf),
       show: (id, exchange) => getTask(exchange, id, api, runningReplay),
-      patch: (id, exchange) => changeTask(exchange, (body) => api.patchTask(id, body)),
+      patch: (id, exchange) => changeTask(exchange, (body) => api.patchTask(id, body, saverOf(exchange))),
       remove: (id) => api.deleteTask(id),
     }),
-    { method: 'POST', pattern: tasks, handle: (exchange) => changeTask(exchange, (body) => api.createTask(body)) },
+    {
+      method: 'POST',
+      pattern: tasks,
+      handle: (exchange) => changeTask(exchange, (body) => api.createTask(body, saverOf(exchange))),
+    },
     ...collectionRoutes({
       path: templates,
       kind: 'template',
       list: (exchange) => listTemplates(exchange, api),
       show: (id, exchange) => getTemplate(exchange, id, api),
-      patch: (id, exchange) => changeTemplate(exchange, (body) => api.patchTemplate(id, body)),
+      patch: (id, exchange) => changeTemplate(exchange, (body) => api.patchTemplate(id, body, saverOf(exchange))),
       remove: (id) => api.deleteTemplate(id),
     }),
     {
@@ -76,6 +80,12 @@ export function taskRoutes(api: TaskApi, runningReplay: RunningReplay, healthOf:
       handle: (exchange) => changeTemplate(exchange, (body) => api.createTemplate(body)),
     },
   ];
+}
+
+/** The caller chooses its User-Agent, so only a plain first word of it is kept. */
+function saverOf(exchange: Exchange): Saver {
+  const [client = ''] = /^[\w.-]{1,40}/.exec(exchange.header('user-agent') ?? '') ?? [];
+  return { user: exchange.login ?? '', client };
 }
 
 /** The path (`/tasks/ID/NAME`) of every `httpOut` node in a running task. These appear in the API's list of routes. */

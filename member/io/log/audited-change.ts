@@ -15,9 +15,9 @@ const kinds: readonly (readonly [kind: string, path: RegExp])[] = [
   ['configuration', /^\/config\/(?<name>.+?)\/?$/],
   ['user', /^\/users(?:\/(?<name>[^/]+)(?:\/.*)?)?$/],
 ];
-/** Tests change nothing. The history has what people do with single alerts, and the events have the members. */
+/** Tests change nothing, and a task's past changes along with the task. The history has what people do with single alerts, and the events have the members. */
 const toldElsewhere =
-  /^\/(service-tests|cluster\/(handler-tests|members)|alerts\/(acknowledgements|send-again|topics\/.+\/events\/))/;
+  /^\/(service-tests|cluster\/(handler-tests|members|task-versions|task-backlogs)|alerts\/(acknowledgements|send-again|topics\/.+\/events\/))/;
 const longestText = 200;
 
 const clipped = (text = ''): string => text.slice(0, longestText);

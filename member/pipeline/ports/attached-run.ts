@@ -114,7 +114,15 @@ export interface AttachedDeadman {
   /** False if it has started without any memory. */
   readonly hasRunBefore: boolean;
   groups(from: number, count: number): readonly WatchedGroup[];
+  /** The groups that it has dropped in the last minutes, because their alerts were cleared. */
+  cleared(): readonly WatchedGroup[];
   watch(groups: readonly WatchedGroup[]): void;
+}
+
+/** What one deadman watches. */
+export interface WatchList extends Pick<AttachedDeadman, 'upstreamHash'> {
+  readonly groups: readonly WatchedGroup[];
+  readonly cleared: readonly WatchedGroup[];
 }
 
 export interface HeldJudgement {

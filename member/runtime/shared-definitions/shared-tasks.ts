@@ -22,7 +22,8 @@ import {
 } from '../../tasks/catalog.ts';
 import { createTask, deleteTask, patchTask, replaceTask } from '../../tasks/change-task.ts';
 import { createTemplate, deleteTemplate, patchTemplate } from '../../tasks/change-template.ts';
-import { isValidId } from '../../tasks/task.ts';
+import { isValidId, type Saver } from '../../tasks/task.ts';
+import { unknownSaver, withSaves } from '../../tasks/task-versions.ts';
 import type { SharingMember } from './sharing-member.ts';
 import { CatalogFollower, type FollowerOptions } from './catalog-follower.ts';
 import { FileCovers } from './file-covers.ts';
@@ -51,6 +52,7 @@ type Saved = Promise<Result<string, ApiError>>;
 /** One operation on the catalog. */
 interface Edit {
   readonly plan: ChangePlan;
+  readonly saver?: Saver | undefined;
   /** The request sets the status `enabled`, whether or not the task has it already. */
   readonly asksToEnable?: boolean;
 }
@@ -121,19 +123,21 @@ export class SharedTasks {
 
   /** The operations of the HTTP API. */
   readonly api = {
-    createTask: (body: WireValue): Saved => this.#create('tasks', (held, context) => createTask(held, body, context)),
-    patchTask: (id: string, body: WireValue): Saved =>
+    createTask: (body: WireValue, saver?: Saver): Saved =>
+      this.#create('tasks', (held, context) => createTask(held, body, context), saver),
+    patchTask: (id: string, body: WireValue, saver?: Saver): Saved =>
       this.#save({
+        saver,
         plan: (held, context) => patchTask(held, id, body, context),
         asksToEnable: isWireObject(body) && body['status'] === 'enabled',
       }),
-    replaceTask: (id: string, body: WireObject): Saved =>
-      this.#save({ plan: (held, context) => replaceTask(held, id, body, context) }),
+    replaceTask: (id: string, body: WireObject, saver?: Saver): Saved =>
+      this.#save({ saver, plan: (held, context) => replaceTask(held, id, body, context) }),
     deleteTask: (id: string) => this.#delete('tasks', id, (held) => ok(deleteTask(held, id))),
     createTemplate: (body: WireValue): Saved =>
       this.#create('templates', (held, context) => createTemplate(held, body, context)),
-    patchTemplate: (id: string, body: WireValue): Saved =>
-      this.#save({ plan: (held, context) => patchTemplate(held, id, body, context) }),
+    patchTemplate: (id: string, body: WireValue, saver?: Saver): Saved =>
+      this.#save({ saver, plan: (held, context) => patchTemplate(held, id, body, context) }),
     deleteTemplate: (id: string) => this.#delete('templates', id, (held) => ok(deleteTemplate(held, id))),
   };
 
@@ -169,7 +173,7 @@ export class SharedTasks {
    * Creates a task or template. Creating what is there already succeeds, because many clients write the same to each
    * member.
    */
-  #create(kind: ItemKind, create: (catalog: Catalog, context: ChangeContext) => Planned): Saved {
+  #create(kind: ItemKind, create: (catalog: Catalog, context: ChangeContext) => Planned, saver?: Saver): Saved {
     const plan: ChangePlan = (catalog, context) => {
       const creation = create(catalog, context);
       if (creation.ok) return creation;
@@ -192,7 +196,7 @@ export class SharedTasks {
       return ok({ subject, ...unchanged, [kind]: new Map([[subject, held]]) });
     };
 
-    return this.#save({ plan });
+    return this.#save({ plan, saver });
   }
 
   /**
@@ -258,7 +262,7 @@ export class SharedTasks {
 
   /** Returns what to change here alone. A shared change goes into `planned` instead. */
   *#plan(
-    { plan, asksToEnable = false }: Edit,
+    { plan, saver = unknownSaver, asksToEnable = false }: Edit,
     catalog: Catalog,
     context: ChangeContext,
     planned: SharedPlan,
@@ -267,10 +271,12 @@ export class SharedTasks {
     const change = 'ok' in planning ? planning : yield* planning;
     if (!change.ok || change.value === undefined) return change;
 
-    const saves = yield* planSaves(this.#follower.holdings(), change.value, { run: context.newId(), asksToEnable });
-    if (saves === null) return change;
+    // The row says who has saved it, so that every member lists the same version.
+    const saved = withSaves(catalog, change.value, saver);
+    const saves = yield* planSaves(this.#follower.holdings(), saved, { run: context.newId(), asksToEnable });
+    if (saves === null) return ok(saved);
 
-    planned.change = change.value;
+    planned.change = saved;
     planned.saves = saves;
     return ok(undefined);
   }

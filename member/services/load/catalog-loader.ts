@@ -4,6 +4,8 @@ import type { WireObject } from '../../base/values/wire-value.ts';
 import type { TaskApi } from '../tasks/task-api.ts';
 import type { LoadProblem } from './load-problems.ts';
 
+const saver = { user: '', client: 'the [load] folder' };
+
 export class CatalogLoader {
   private readonly tasks: Omit<TaskApi, 'view'>;
   /** Templates that were saved although the tasks that use them could not run them, with their scripts. */
@@ -21,7 +23,7 @@ export class CatalogLoader {
   async loadTemplate(id: string, script: string): Promise<Result<void, string>> {
     const { tasks } = this;
     const isKnown = tasks.catalog().templates.has(id);
-    const made = await (isKnown ? tasks.patchTemplate(id, { script }) : tasks.createTemplate({ id, script }));
+    const made = await (isKnown ? tasks.patchTemplate(id, { script }, saver) : tasks.createTemplate({ id, script }));
     if (!made.ok && tasks.catalog().templates.get(id)?.script !== script)
       return err(`failed to create template: ${made.error.message}`);
     // Its tasks' files may have changed too, or be gone.
@@ -38,7 +40,7 @@ export class CatalogLoader {
       const isBehind = [...tasks.catalog().tasks.values()].some(
         (task) => task.templateId === id && task.script !== script,
       );
-      const made = isCurrent && isBehind ? await tasks.patchTemplate(id, { script }) : undefined;
+      const made = isCurrent && isBehind ? await tasks.patchTemplate(id, { script }, saver) : undefined;
       if (made?.ok === false)
         problems.push({
           error: `failed to load the template ${id}: ${made.error.message}`,
@@ -52,7 +54,7 @@ export class CatalogLoader {
   async loadTask(id: string, body: WireObject): Promise<Result<void, string>> {
     const { tasks } = this;
     const before = tasks.catalog().tasks.get(id);
-    let made = await tasks.replaceTask(id, { ...body, status: 'enabled' });
+    let made = await tasks.replaceTask(id, { ...body, status: 'enabled' }, saver);
     // A PATCH would ignore the script of a task that has a template.
     const mayPatch = before !== undefined && (before.templateId === '' || body['script'] === undefined);
     if (!made.ok && mayPatch && before === tasks.catalog().tasks.get(id)) made = await this.patchTask(id, body);
@@ -62,7 +64,7 @@ export class CatalogLoader {
   /** As in Kapacitor 1.5.4, a file may leave out what the task has already, such as its dbrps. */
   private async patchTask(id: string, body: WireObject): ReturnType<TaskApi['patchTask']> {
     const { tasks } = this;
-    const changed = await tasks.patchTask(id, { ...body, status: 'disabled' });
+    const changed = await tasks.patchTask(id, { ...body, status: 'disabled' }, saver);
     return changed.ok ? tasks.patchTask(id, { status: 'enabled' }) : changed;
   }
 }

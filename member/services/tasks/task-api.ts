@@ -3,6 +3,7 @@ import type { Result } from '../../base/errors/result.ts';
 import type { WireObject, WireValue } from '../../base/values/wire-value.ts';
 import type { ApiError } from '../../tasks/api-error.ts';
 import type { Catalog, TaskLanguage } from '../../tasks/catalog.ts';
+import type { Saver } from '../../tasks/task.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
 import type { LambdaNode } from '../../tick/syntax/node.ts';
 
@@ -12,13 +13,13 @@ import type { LambdaNode } from '../../tick/syntax/node.ts';
  */
 export interface TaskApi {
   catalog(): Catalog;
-  createTask(body: WireValue): Promise<Result<string, ApiError>>;
-  patchTask(id: string, body: WireValue): Promise<Result<string, ApiError>>;
+  createTask(body: WireValue, saver?: Saver): Promise<Result<string, ApiError>>;
+  patchTask(id: string, body: WireValue, saver?: Saver): Promise<Result<string, ApiError>>;
   /** Creates and starts the task, in place of any that has this ID. */
-  replaceTask(id: string, body: WireObject): Promise<Result<string, ApiError>>;
+  replaceTask(id: string, body: WireObject, saver?: Saver): Promise<Result<string, ApiError>>;
   deleteTask(id: string): Promise<Result<void, ApiError>>;
   createTemplate(body: WireValue): Promise<Result<string, ApiError>>;
-  patchTemplate(id: string, body: WireValue): Promise<Result<string, ApiError>>;
+  patchTemplate(id: string, body: WireValue, saver?: Saver): Promise<Result<string, ApiError>>;
   deleteTemplate(id: string): Promise<Result<void, ApiError>>;
   readonly view: ViewContext;
 }

@@ -20,6 +20,7 @@ function memoryStore(): DurableStore {
     boltPath: undefined,
     pageBytes: 4096,
     rows: (table) => [...(tables.get(table) ?? [])],
+    row: (table, key) => tables.get(table)?.get(key),
     has: (table, key) => tables.get(table)?.has(key) === true,
     async commit({ writes }) {
       for (const { table, key, value } of writes) {
@@ -46,7 +47,7 @@ function serviceOn(store: DurableStore, own: Partial<TaskServiceOptions> = {}): 
     logger: createLog({ sink: { write: () => undefined, close: async () => undefined }, level: 'error', now: () => 0 }),
     observe: () => undefined,
     onDeleted: () => undefined,
-    forget: () => undefined,
+    memory: { forget: () => undefined, deadmen: { watchedBy: () => [], takeOver: () => undefined } },
     settled: () => undefined,
     ...own,
   });

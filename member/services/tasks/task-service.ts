@@ -16,8 +16,9 @@ import type { DurableStore } from '../../io/store/lmdb-store.ts';
 import type { Logger } from '../../io/log/log.ts';
 import { inTurns, turnTaker } from '../../io/clock/in-turns.ts';
 import { CarriedAlerts } from './carried-alerts.ts';
+import { DeletedTasks, type TaskPast } from './deleted-tasks.ts';
 import type { TaskApi, ViewContext } from './task-api.ts';
-import { serverError, type ApiError } from '../../tasks/api-error.ts';
+import { notFound, serverError, type ApiError } from '../../tasks/api-error.ts';
 import {
   applyChange,
   changeWrites,
@@ -40,7 +41,15 @@ import {
 import { feedsSharedTopic } from '../../pipeline/nodes/alert/definition/topic-problem.ts';
 import { createTemplate, deleteTemplate, patchTemplate } from '../../tasks/change-template.ts';
 import type { WireObject, WireValue } from '../../base/values/wire-value.ts';
-import { snapshotTable, taskTable, templateTable, type Task } from '../../tasks/task.ts';
+import { snapshotTable, taskTable, templateTable, type Saver, type Task } from '../../tasks/task.ts';
+import {
+  continueVersions,
+  unknownSaver,
+  versionsOf,
+  versionWrites,
+  withSaves,
+  type ReadRow,
+} from '../../tasks/task-versions.ts';
 
 export interface TaskServiceOptions {
   readonly store: DurableStore;
@@ -60,8 +69,15 @@ export interface TaskServiceOptions {
   readonly onStarted?: (task: Task, isFeeder: boolean) => void;
   /** Further rows for the transaction of a change. */
   readonly writesFor?: (change: CatalogChange) => readonly StoreWrite[];
-  /** Deletes what a stopped task remembers of its groups. */
-  readonly forget: (task: string) => void;
+  readonly memory: {
+    /** Deletes what a stopped task remembers of its groups. */
+    forget(task: string): void;
+    /** Passes the groups that a task's deadmen watch on to a new task. */
+    readonly deadmen: {
+      watchedBy(task: string): TaskPast['watched'];
+      takeOver(task: string, left: TaskPast['watched']): void;
+    };
+  };
   /** Called after tasks have started or stopped, so that the timer that wakes the tasks can be rescheduled. */
   readonly settled: () => void;
 }
@@ -69,6 +85,9 @@ export interface TaskServiceOptions {
 const keptDeletions = 1_000;
 const barredError =
   'the task is stored, but -disable-tasks keeps it from starting: once it is harmless, restart this member without that flag';
+
+/** Only an undo brings back a group whose alert was cleared, because the deletion may have done that. */
+const withoutCleared = (lists: TaskPast['watched']) => lists.map((list) => ({ ...list, cleared: [] }));
 
 export class TaskService implements TaskApi {
   readonly view: ViewContext;
@@ -81,6 +100,8 @@ export class TaskService implements TaskApi {
   private readonly feeders = new Map<string, Task>();
   private readonly inline = new Set<string>();
   private readonly deletedNs = new Map<string, bigint>();
+  private readonly deleted: DeletedTasks;
+  private readonly readRow: ReadRow = (table, key) => this.options.store.row(table, key);
   private current: Catalog;
   private queue: Promise<unknown> = Promise.resolve();
 
@@ -95,6 +116,7 @@ export class TaskService implements TaskApi {
     this.current = loaded.catalog;
     this.snapshots = new Map(store.rows(snapshotTable));
     this.carried = new CarriedAlerts(store, logger, options.view.nowNs);
+    this.deleted = new DeletedTasks(options.view.nowNs);
   }
 
   catalog(): Catalog {
@@ -116,16 +138,16 @@ export class TaskService implements TaskApi {
     return [...this.inline].filter((id) => this.view.runner.isExecuting(id));
   }
 
-  createTask(body: WireValue): Promise<Result<string, ApiError>> {
-    return this.change((held, context) => createTask(held, body, context));
+  createTask(body: WireValue, saver?: Saver): Promise<Result<string, ApiError>> {
+    return this.change((held, context) => createTask(held, body, context), saver);
   }
 
-  patchTask(id: string, body: WireValue): Promise<Result<string, ApiError>> {
-    return this.change((held, context) => patchTask(held, id, body, context));
+  patchTask(id: string, body: WireValue, saver?: Saver): Promise<Result<string, ApiError>> {
+    return this.change((held, context) => patchTask(held, id, body, context), saver);
   }
 
-  replaceTask(id: string, body: WireObject): Promise<Result<string, ApiError>> {
-    return this.change((held, context) => replaceTask(held, id, body, context));
+  replaceTask(id: string, body: WireObject, saver?: Saver): Promise<Result<string, ApiError>> {
+    return this.change((held, context) => replaceTask(held, id, body, context), saver);
   }
 
   deleteTask(id: string): Promise<Result<void, ApiError>> {
@@ -136,12 +158,38 @@ export class TaskService implements TaskApi {
     return this.change((held, context) => createTemplate(held, body, context));
   }
 
-  patchTemplate(id: string, body: WireValue): Promise<Result<string, ApiError>> {
-    return this.change((held, context) => patchTemplate(held, id, body, context));
+  patchTemplate(id: string, body: WireValue, saver?: Saver): Promise<Result<string, ApiError>> {
+    return this.change((held, context) => patchTemplate(held, id, body, context), saver);
   }
 
   deleteTemplate(id: string): Promise<Result<void, ApiError>> {
     return this.removal(() => deleteTemplate(this.current, id));
+  }
+
+  /** Oldest first. Undefined if there is no such task. */
+  versions(id: string): readonly Task[] | undefined {
+    const task = this.current.tasks.get(id);
+    return task && versionsOf(task, this.readRow);
+  }
+
+  /** Gives a new task the versions and the watched groups of another one, or of one that has just been deleted. */
+  inherit(id: string, from: string): Promise<Result<void, ApiError>> {
+    return this.inTurn(async () => {
+      const task = this.current.tasks.get(id);
+      if (task === undefined) return err(notFound('no task exists'));
+
+      const past = (from === id ? undefined : this.pastOf(from)) ?? this.deleted.find(from);
+      if (past === undefined) return err(notFound(`this member has nothing left of the task ${from}`));
+
+      this.options.memory.deadmen.takeOver(id, from === id ? past.watched : withoutCleared(past.watched));
+      const change = continueVersions(task, past.versions);
+      return change === undefined ? ok(undefined) : this.commit(change);
+    });
+  }
+
+  private pastOf(id: string): TaskPast | undefined {
+    const versions = this.versions(id);
+    return versions && { versions, watched: this.options.memory.deadmen.watchedBy(id) };
   }
 
   /** Only disabled tasks get the alerts. A running one knows better. */
@@ -181,7 +229,7 @@ export class TaskService implements TaskApi {
   endLargest(explain: (size: TaskSize) => string): EndedTask | undefined {
     const ended = this.view.runner.endLargest(explain);
     // Otherwise its next run would begin with as many groups.
-    if (ended !== undefined) this.options.forget(ended.id);
+    if (ended !== undefined) this.options.memory.forget(ended.id);
     this.options.settled();
     return ended;
   }
@@ -235,27 +283,39 @@ export class TaskService implements TaskApi {
     return result;
   }
 
-  change(plan: ChangePlan): Promise<Result<string, ApiError>> {
+  change(plan: ChangePlan, saver = unknownSaver): Promise<Result<string, ApiError>> {
     return this.inTurn(async () => {
       const planned = await this.plan(plan);
       if (!planned.ok) return planned;
-      const wanted = planned.value;
-      if (wanted === undefined) return ok('');
+      if (planned.value === undefined) return ok('');
+      const wanted = withSaves(this.current, planned.value, saver);
       const held = this.current.tasks;
-      const written = await this.commit(wanted, this.options.writesFor?.(wanted));
+      const left = this.keepDeleted(wanted);
+      const versions = versionWrites(this.current, wanted, this.readRow);
+      const written = await this.commit(wanted, [...versions, ...(this.options.writesFor?.(wanted) ?? [])]);
       if (!written.ok) return written;
       const failure = await this.perform(wanted);
+      for (const id of wanted.tasks.keys()) if (!held.has(id)) this.options.memory.deadmen.takeOver(id, left);
       // A task's stored alert levels are deleted only if the task is deleted while enabled. As in 1.5.4, the levels
       // survive if the task is renamed, or is disabled before it is deleted. A new task with the old ID then inherits
       // them.
       for (const [id, task] of wanted.tasks) {
-        if (task === null) this.options.forget(id);
+        if (task === null) this.options.memory.forget(id);
         const gone = task === null && wanted.renamed?.includes(id) !== true ? held.get(id) : undefined;
         if (gone?.status === 'enabled') this.options.onDeleted(gone);
       }
       this.options.settled();
       if (wanted.failure !== undefined) return err(wanted.failure);
       return failure === undefined ? ok(wanted.subject) : err(serverError(failure));
+    });
+  }
+
+  /** Keeps the past of the tasks that this change deletes or renames. Returns what their deadmen watch. */
+  private keepDeleted({ tasks }: CatalogChange): TaskPast['watched'] {
+    return [...tasks].flatMap(([id, task]) => {
+      const past = task === null ? this.pastOf(id) : undefined;
+      if (past !== undefined) this.deleted.keep(id, past);
+      return withoutCleared(past?.watched ?? []);
     });
   }
 

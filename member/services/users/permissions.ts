@@ -105,6 +105,7 @@ const readablePaths = [
   '/cluster/observations',
   '/cluster/receivers',
   '/cluster/shared-tasks',
+  '/cluster/task-versions/',
   '/cluster/topics',
   '/cluster/traffic',
   '/debug/vars',

@@ -40,7 +40,8 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
       setResults((known) => new Map([...known, ...only.map((name) => [name, result] as const)]));
 
     show({ state: 'running', text: `Changing ${member}` });
-    const error = errorOf(await bridge.request('align.run', { member, like, only, ...more }));
+    const answer = await bridge.request('align.run', { member, like, only, ...more });
+    const error = errorOf(answer);
     if (error === changedSinceReview) {
       show({ state: 'failed', text: 'Changed since your review. Review it again' });
       showNote({ title: `Did not sync ${member}: ${error}. Review the new difference.`, icon: CircleX, tone: 'bad' });
@@ -54,6 +55,10 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
     );
 
     if (error !== null) showNote({ title: `Could not sync ${member}.`, original: error, icon: CircleX, tone: 'bad' });
+
+    const text = answer.ok ? answer.value.items.flatMap(({ warning }) => warning ?? []).join(' ') : '';
+    if (text !== '')
+      showNote({ title: `Syncing ${member} affects open alerts.`, text, tone: 'bad', durationMs: 20_000 });
     return error === null;
   };
 

@@ -11,6 +11,7 @@ import {
   ReviewColumns,
   useWhyNoChange,
 } from '../../shared/change-review/change-list.tsx';
+import { wantedDeployment } from '../../shared/tasks/deploy-rule.ts';
 import { useTaskSharing } from '../../shared/tasks/task-sharing.ts';
 import { useCanChange, useHost } from '../../shared/app/lab-context.tsx';
 import { Comparing } from '../../shared/connections/comparing.tsx';
@@ -33,10 +34,16 @@ export default function RolloutView(): ReactElement {
   const state = useHost((host) => host.connection?.rollout ?? null);
   const seen = useStore(closed);
   const [next, setNext] = useState<Source | null>(null);
-  if (state === null || seen.includes(state.startedAt)) return <Compare first={next} />;
+  const cluster = useSession((now) => now.cluster);
+  const wanted = useStore(wantedDeployment, (one) => (one?.connection === cluster ? one : null));
+
+  const isSuperseded = wanted !== null && state?.status === 'done' && state.startedAt < wanted.at;
+  if (state === null || seen.includes(state.startedAt) || isSuperseded)
+    return <Compare key={wanted?.at} first={wanted === null ? next : { lab: wanted.lab, task: wanted.task }} />;
 
   const close = (source: Source | null): void => {
     setNext(source);
+    if (wanted !== null && wanted.at <= state.startedAt) wantedDeployment.setState(null, true);
     closed.setState([...seen, state.startedAt], true);
   };
   return <Progress state={state} onClose={() => close(null)} onUndo={() => close({ lab: state.lab, isUndo: true })} />;
@@ -60,7 +67,7 @@ function Compare({ first }: { readonly first: Source | null }): ReactElement {
   return (
     <>
       <ScreenHeader
-        title={source.isUndo === true ? 'Undo the rollout' : 'Roll out'}
+        title={titleOf(source)}
         lead={<BackToTasks />}
         choice={
           <>
@@ -81,6 +88,18 @@ function Compare({ first }: { readonly first: Source | null }): ReactElement {
       </div>
     </>
   );
+}
+
+function titleOf({ isUndo, task }: Source): string {
+  if (isUndo === true) return 'Undo the rollout';
+  return task === undefined ? 'Roll out' : `Deploy ${task}`;
+}
+
+function whyNothing({ isUndo, task, lab }: Source): string {
+  if (isUndo === true) return 'The last rollout has already been undone.';
+  return task === undefined
+    ? `Change rules or handlers in ${lab}, and compare again.`
+    : `${lab} has no change to ${task} that the cluster lacks.`;
 }
 
 interface ChangesProps {
@@ -136,9 +155,7 @@ function Changes({ source, rollout, onSource }: ChangesProps): ReactElement {
       {error === null && change !== undefined && <ChangeReview change={change} source={source} />}
       {error === null && rollout.changes?.length === 0 && (
         <EmptyPanel icon={GitCompare} title="Nothing to roll out">
-          {source.isUndo === true
-            ? 'The last rollout has already been undone.'
-            : `Change rules or handlers in ${source.lab}, and compare again.`}
+          {whyNothing(source)}
         </EmptyPanel>
       )}
     </ReviewColumns>

@@ -203,6 +203,7 @@ test('a read-only connection shows scripts and figures, and offers no change', a
   expect(screen.queryByLabelText('Rename')).toBeNull();
   fireEvent.keyDown(screen.getByLabelText('Actions for cpu_high'), { key: 'Enter' });
   expect(Array.from(document.querySelectorAll('[role=menuitem]'), (item) => item.textContent)).toEqual([
+    'Versions',
     'Backtest',
     'Save as file',
   ]);

@@ -227,6 +227,15 @@ test('cancelling the deletion of a handler keeps it and shows no error', async (
   expect(screen.queryByText(/could not be deleted/)).toBeNull();
 });
 
+/** Another channel is another address, so the app asks about the open alerts. */
+async function confirmNewAddress(lab): Promise<void> {
+  await lab.pass(200);
+  const question = screen.getByRole('alertdialog');
+  expect(question.textContent).toContain('The handler gets another address.');
+  await lab.user.click(within(question).getByRole('button', { name: 'Save' }));
+  await lab.pass(100);
+}
+
 test('what is typed while a handler is being created stays, in a field that keeps the focus', async () => {
   const lab = await openTopics('topics');
   await lab.user.click(screen.getByRole('button', { name: 'New handler' }));
@@ -246,7 +255,8 @@ test('what is typed while a handler is being created stays, in a field that keep
   read();
   await lab.pass(100);
   await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
-  await lab.pass(100);
+  await confirmNewAddress(lab);
+  await lab.pass(500);
   expect(screen.getByRole('table').textContent).toContain('Slack #night');
   expect(screen.queryByRole('button', { name: 'Discard' })).toBeNull();
 });
@@ -257,6 +267,7 @@ test('a save that is answered late does not take the selection back', async () =
   fireEvent.change(screen.getByRole('textbox', { name: 'Channel' }), { target: { value: '#night' } });
   const answer = lab.holdAnswers('api.change');
   await lab.user.click(screen.getByRole('button', { name: 'Save handler' }));
+  await lab.pass(200);
   await lab.user.click(screen.getByRole('button', { name: 'escalate' }));
   answer();
   await lab.pass(100);

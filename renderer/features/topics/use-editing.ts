@@ -1,12 +1,15 @@
 /** Tracks the selected handler and the user's edits to it, and saves them. */
 import { Check, Trash2 } from 'lucide-react';
 import { useState } from 'react';
+import { addressOf } from '../../../electron/contract/consequences.ts';
 import { inSequence } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { deleteHandler, saveHandler } from '../../../member/api/routes/topics.ts';
-import type { Result } from '../../../member/base/errors/result.ts';
+import { err, type Result } from '../../../member/base/errors/result.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { findMissingOption } from '../../../member/handlers/routes/needs.ts';
+import { passesOn } from '../../../member/handlers/routes/routes.ts';
+import { useRuleChanges } from '../../shared/tasks/task-changes.ts';
 import { matcherOf } from '../../shared/alerts/handler-match.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
 import { draftSavedAs, useDraft } from '../../shared/app/drafts.ts';
@@ -18,6 +21,7 @@ import { showNote } from '../../ui/toasts.tsx';
 import { useUnreadFields, type UnreadFields } from '../../ui/unread-fields.ts';
 import { explainRefusal, type HandlerMistake } from './handler-mistake.ts';
 import { defineCommand, handlerText, maskedOption, readHandler, type TextProblem } from './handler-text.ts';
+import { readdress } from './readdress.ts';
 import { useServiceSetup, type ServiceSetup } from './service-setup.tsx';
 import type { TopicData } from './use-topic-data.ts';
 import { publishLoop } from './who-gets-it.ts';
@@ -83,8 +87,7 @@ function newHandler(topic: string, others: readonly HandlerSpec[]): HandlerSpec 
  * if the user has created it for another one.
  */
 export function useEditing(data: TopicData, topic: string | null, show: (topic: string) => void): Editing {
-  const api = useMemberApi();
-  const address = useAddress(data.member);
+  const { api, address, saveOn } = useWriting(data.member);
   const [wanted, setWanted] = useState<Wanted | null>(null);
   const cluster = useSession((state) => state.cluster);
   const { saved: live, choice, confirm } = useChosen(data, topic, wanted);
@@ -104,8 +107,8 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
     if (problem !== null) return refuse('saved', problem, true);
     const setUp = await service.save();
     if (!setUp.ok) return setUp.error !== null && refuse('saved', { message: setUp.error }, true);
-    const done = await define({ api, member: data.member, address }, live, read.value);
-    if (!done.ok) return refuse('saved', explainRefusal(done.error.message, read.value, data.member));
+    const done = await saveOn(data.member, live, read.value);
+    if (!done.ok) return done.error !== null && refuse('saved', explainRefusal(done.error, read.value, data.member));
     clearRefusal();
     confirm(read.value);
     const { id, topic: own } = read.value;
@@ -155,6 +158,26 @@ export function useEditing(data: TopicData, topic: string | null, show: (topic: 
       else showNote({ title: `Could not delete ${handler.id}.`, original: problem, tone: 'bad' });
     },
   };
+}
+
+/** The way to the member that gets the changes. The error of `saveOn` is null if there is nothing to show. */
+function useWriting(target: TopicData['member']) {
+  const api = useMemberApi();
+  const address = useAddress(target);
+  const cluster = { name: useSession((state) => state.cluster), changes: useRuleChanges() };
+
+  const saveOn = async (
+    member: string,
+    saved: HandlerSpec | null,
+    handler: HandlerSpec,
+  ): Promise<Result<unknown, string | null>> => {
+    if (saved !== null && !passesOn(saved) && addressOf(saved) !== addressOf(handler))
+      return readdress(cluster, member, saved, handler);
+
+    const done = await define({ api, member, address }, saved, handler);
+    return done.ok ? done : err(done.error.message);
+  };
+  return { api, address, saveOn };
 }
 
 /** The handler that the text describes, the last one that it described without a mistake, and their service. */

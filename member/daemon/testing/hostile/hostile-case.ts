@@ -109,6 +109,7 @@ const places = [
   ['POST', '/tasks'],
   ['PATCH', '/tasks/h'],
   ['PUT', '/cluster/tasks/h'],
+  ['POST', '/cluster/task-versions/h'],
   ['PUT', '/cluster/carried-alerts'],
   ['POST', '/templates'],
   ['POST', '/alerts/topics/h/handlers'],

@@ -8,8 +8,14 @@ import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { showNote } from '../../../ui/toasts.tsx';
 import type { TaskRow } from '../task-rows.ts';
-import { changeRule, undoActions, type Dialogue } from './change-rule.ts';
-import { chooseAboutAlerts, endEffect, handlerNames, hasNoOpenAlerts, keepEffectOfDeletion } from './open-alerts.ts';
+import { changeRule, undoActions, type Dialogue } from '../../../shared/change-rule/change-rule.ts';
+import {
+  chooseAboutAlerts,
+  endEffect,
+  handlerNames,
+  hasNoOpenAlerts,
+  keepEffectOfDeletion,
+} from '../../../shared/change-rule/open-alerts.ts';
 import { alertTopics, findTargets, missedMembersText, placeText, type RuleCluster } from './rule-cluster.ts';
 
 export async function deleteRule(cluster: RuleCluster, row: TaskRow): Promise<void> {

@@ -5,8 +5,8 @@ import { nothingChosen } from '../../../shared/tasks/task-changes.ts';
 import { listed } from '../../../state/selectors/words.ts';
 import { showNote } from '../../../ui/toasts.tsx';
 import type { TaskRow } from '../task-rows.ts';
-import { changeRule, type Dialogue } from './change-rule.ts';
-import { chooseAboutAlerts, endEffect, hasNoOpenAlerts, keepEffect } from './open-alerts.ts';
+import { changeRule, type Dialogue } from '../../../shared/change-rule/change-rule.ts';
+import { chooseAboutAlerts, endEffect, hasNoOpenAlerts, keepEffect } from '../../../shared/change-rule/open-alerts.ts';
 import { showInstead } from './delete-rule.ts';
 import { alertTopics, findTargets, missedMembersText, type RuleCluster } from './rule-cluster.ts';
 

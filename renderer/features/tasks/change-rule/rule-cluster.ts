@@ -1,6 +1,6 @@
 /** The cluster in which a rule is changed. A rule is its task, its handler `rule-NAME` and its open alerts. */
 import type { RuleTargets } from '../../../../electron/contract/rule-change.ts';
-import { alertTopicsOf } from '../../../../electron/contract/stranded.ts';
+import { alertTopicsOf } from '../../../../electron/contract/consequences.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { useSession } from '../../../shared/app/session.ts';
@@ -8,8 +8,7 @@ import { useRuleChanges, type RuleChanges } from '../../../shared/tasks/task-cha
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import { useTaskSharing, type TaskSharing } from '../../../shared/tasks/task-sharing.ts';
 import { inWords, listed } from '../../../state/selectors/words.ts';
-import type { Row } from '../task-rows.ts';
-import type { TaskVersion } from './left-behind.ts';
+import type { Row, TaskRow } from '../task-rows.ts';
 import { useStopSimulatedData, type StopSimulatedData } from './use-stop-simulated-data.ts';
 
 export interface RuleCluster {
@@ -70,7 +69,7 @@ export function missedMembersText({ silent }: RuleCluster, { id, members, isShar
 }
 
 /** The topics in which these tasks have their alerts, including those of their scripts' own handlers. */
-export function alertTopics(tasks: readonly TaskVersion[]): readonly string[] {
+export function alertTopics(tasks: readonly TaskRow['model'][]): readonly string[] {
   const topics = tasks.flatMap((task) => alertTopicsOf({ id: task.id, outline: factsOf(task).outline }));
   return [...new Set(topics)];
 }

@@ -115,7 +115,9 @@ test('keeps the handler while the OK is undelivered, and Undo restores task and 
   expect(state.handlers).toEqual([]);
   await press('Undo');
   expect(state.handlers).toEqual([handler]);
-  expect(JSON.parse(changes().at(-1).body)).toMatchObject({ id: 'cpu_high', status: 'enabled' });
+  const defined = changes().findLast(({ path }) => path === '/tasks');
+  expect(JSON.parse(defined.body)).toMatchObject({ id: 'cpu_high', status: 'enabled' });
+  expect(changes().at(-1)).toMatchObject({ path: '/cluster/task-versions/cpu_high', body: '{"from":"cpu_high"}' });
 });
 
 const refusal = { topic: 'cpu-alerts', handler: handler.id, count: 1, ids: [id], error: 'status 400', time: '' };
@@ -159,7 +161,7 @@ test('promises no Clear for a handler that goes with its task, and names the but
   await press('Delete');
   expect(steps()).toEqual([]);
   await press('Delete, and lose the waiting alerts');
-  expect(steps()).toEqual(['DELETE tasks']);
+  expect(steps()).toEqual(['DELETE tasks', 'DELETE task-backlogs']);
 });
 
 test('keeps a rule whose script’s handler has refused an OK, also on a retry', async () => {
@@ -180,7 +182,7 @@ test('a rule with a global service is renamed by creating and deleting, so that 
   const { press, rename, steps } = await ruleWithGlobal();
   await rename('busy');
   await press('Rename');
-  expect(steps()).toEqual(['POST ', 'DELETE tasks']);
+  expect(steps()).toEqual(['POST ', 'DELETE tasks', 'POST task-versions']);
 });
 
 test('refuses a name that no request can reach', async () => {
@@ -356,9 +358,10 @@ test('says what an interrupted rename has left, and finishes it', async () => {
   expect(screen.getByLabelText('Commands').textContent).toContain('delete tasks cpu_high');
 
   fireEvent.click(screen.getByText('Finish'));
-  await lab.pass(700);
+  await lab.pass(6_000);
   const changes = lab.host.asked.filter(({ name }) => name === 'api.change').map(({ input }) => input);
-  expect(changes).toMatchObject([{ method: 'PATCH', path: '/tasks/cpu_high', body: '{"id":"busy"}' }]);
+  const ofTasks = changes.filter(({ path }) => path !== '/cluster/task-versions/busy');
+  expect(ofTasks).toMatchObject([{ method: 'PATCH', path: '/tasks/cpu_high', body: '{"id":"busy"}' }]);
   expect(lab.unfinished.size).toBe(0);
 });
 

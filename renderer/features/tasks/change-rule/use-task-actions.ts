@@ -8,8 +8,8 @@ import { nothingChosen } from '../../../shared/tasks/task-changes.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import { showNote } from '../../../ui/toasts.tsx';
 import type { TaskRow, TemplateRow } from '../task-rows.ts';
-import { changeRule, undoActions, type Dialogue } from './change-rule.ts';
-import { chooseAboutAlerts, endEffect, hasNoOpenAlerts } from './open-alerts.ts';
+import { changeRule, undoActions, type Dialogue } from '../../../shared/change-rule/change-rule.ts';
+import { chooseAboutAlerts, endEffect, hasNoOpenAlerts } from '../../../shared/change-rule/open-alerts.ts';
 import { deleteRule, showInstead } from './delete-rule.ts';
 import { alertTopics, findTargets, placeText, useRuleCluster, type RuleCluster } from './rule-cluster.ts';
 

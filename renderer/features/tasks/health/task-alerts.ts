@@ -1,5 +1,5 @@
 /** Finds out which open alerts belong to which task. This module has no side effects. */
-import { strandedBy } from '../../../../electron/contract/stranded.ts';
+import { mayHaveRaised } from '../../../../electron/contract/consequences.ts';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { grouped } from '../../../../member/base/values/grouped.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
@@ -39,9 +39,4 @@ export function inferredAlerts(alerts: readonly Firing[], rows: readonly TaskRow
   const suspects = new Set(ambiguous.flatMap(({ tasks }) => tasks));
 
   return (task) => ({ firing: certain.get(task)?.map(({ alert }) => alert) ?? null, mayBeFiring: suspects.has(task) });
-}
-
-/** Whether the task's script makes such IDs in that topic. Then the alert would be stranded if the task were gone. */
-function mayHaveRaised(task: Parameters<typeof strandedBy>[1][number], alert: Firing): boolean {
-  return strandedBy(alert, [task], []) !== undefined;
 }

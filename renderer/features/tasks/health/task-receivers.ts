@@ -8,7 +8,6 @@ import { routesOf, type Wiring } from '../../../../member/handlers/routes/routes
 import { topicsIn, type Outline } from '../../../../member/health/routes/outline.ts';
 import { isSending, roleRank } from '../../../../member/health/routes/route.ts';
 import { kindTitle, receiverWords } from '../../../shared/alerts/receiver-words.ts';
-import { isFormerHandler } from '../../../../electron/contract/rule-handler.ts';
 
 export interface TaskReceiver {
   readonly handler: HandlerSpec;
@@ -23,8 +22,6 @@ export interface Sending {
   readonly receivers: readonly TaskReceiver[];
   /** Stands in for the receivers if none is known, or follows them if there may be more. */
   readonly note: string | null;
-  /** The earlier destinations that the rule has kept. */
-  readonly former: readonly HandlerSpec[];
   /** The topics whose handlers decide this. */
   readonly topics: readonly string[];
 }
@@ -32,7 +29,7 @@ export interface Sending {
 /** Follows a script's alerts through the handlers. `inbox` is the host and port of a lab's inbox. */
 export function findSending(outline: Outline, wiring: Wiring, inbox: string | null): Sending {
   if (outline.known === 'nothing')
-    return { receivers: [], former: [], topics: [], note: outline.why === 'hidden' ? 'Hidden' : 'Unknown' };
+    return { receivers: [], topics: [], note: outline.why === 'hidden' ? 'Hidden' : 'Unknown' };
 
   // A route leads from an alert node, `via` handlers, to its `end`. One that only OKs take doesn't count.
   const routes = routesOf(outline, wiring).filter(({ levels }) => levels.some((level) => level !== 'OK'));
@@ -45,8 +42,7 @@ export function findSending(outline: Outline, wiring: Wiring, inbox: string | nu
   const handlers = [...scriptHandlers, ...topics.flatMap((topic) => wiring.handlersOf(topic) ?? [])];
 
   const receivers = receiversAtEnds(routes, handlers, inbox);
-  const former = handlers.filter((handler) => isFormerHandler(handler, outline.task));
-  const withNote = (note: string | null): Sending => ({ topics, receivers, former, note });
+  const withNote = (note: string | null): Sending => ({ topics, receivers, note });
 
   if (routes.some(({ end }) => end.kind === 'unread')) return withNote('Not read yet');
   if (receivers.length > 0) return withNote(null);
@@ -97,7 +93,7 @@ export function describeReported(reported: readonly ReportedReceiver[]): Sending
     byKind.set(kind, { handler: { id, topic, kind, options: null, match: '' }, title, name: title });
   }
 
-  return { receivers: [...byKind.values()], note: byKind.size === 0 ? 'Nobody' : null, former: [], topics: [] };
+  return { receivers: [...byKind.values()], note: byKind.size === 0 ? 'Nobody' : null, topics: [] };
 }
 
 export function describeReceiver(handler: HandlerSpec, inbox: string | null): TaskReceiver {

@@ -10,6 +10,7 @@ import {
   shortTimesText,
 } from '../../../../electron/contract/shipped-rules.ts';
 import type { HostState } from '../../../../electron/contract/state.ts';
+import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { useFrame } from '../../../shared/app/frame-context.tsx';
 import { useCanBreak, useHost, useIsLost } from '../../../shared/app/lab-context.tsx';
 import { useActions } from '../../../shared/app/use-actions.tsx';
@@ -20,6 +21,7 @@ import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { wallNow } from '../../../ui/clock.ts';
 import { Icon } from '../../../ui/icon.tsx';
+import { SaveIncidentAsTest } from '../view/save-as-test.tsx';
 
 /** The made-up data that makes one task fire. */
 export interface Simulation {
@@ -110,6 +112,8 @@ export function FireButton({ simulation: { end }, whyOff, onFire }: FireButtonPr
 
 interface SimulationNoteProps {
   readonly simulation: Simulation;
+  /** The task as the members run it. */
+  readonly saved: ListedTask | undefined;
   readonly className: string;
 }
 
@@ -120,29 +124,33 @@ const progressLooks = {
 };
 
 /** Says how far the simulated alert has got. */
-export function SimulationNote({ simulation, className }: SimulationNoteProps): ReactElement | null {
+export function SimulationNote({ simulation, saved, className }: SimulationNoteProps): ReactElement | null {
   const isIdle = simulation.tried === null && simulation.end === null;
   const host = useHost((state) => (isIdle ? null : state));
   const progress = host && describeProgress(host, simulation);
   if (progress === null) return null;
 
   const { icon, ink } = progressLooks[progress.state];
+  const { tried } = simulation;
 
   return (
-    <p
-      role="status"
-      aria-label="The simulated alert"
-      className={classes('flex gap-1.5 text-xs wrap-anywhere', className)}
-    >
-      <Icon of={icon} size={14} className={classes('mt-px shrink-0', ink)} />
-      {simulation.incident} {progress.text}
-    </p>
+    <div className={classes('flex items-center gap-2', className)}>
+      <p role="status" aria-label="The simulated alert" className="flex gap-1.5 text-xs wrap-anywhere">
+        <Icon of={icon} size={14} className={classes('mt-px shrink-0', ink)} />
+        {simulation.incident} {progress.text}
+      </p>
+      {saved !== undefined && tried !== null && progress.isRaised === true && (
+        <SaveIncidentAsTest task={saved} sinceMs={tried.at} />
+      )}
+    </div>
   );
 }
 
 interface Progress {
   readonly state: keyof typeof progressLooks;
   readonly text: string;
+  /** True once the data has made the rule fire. */
+  readonly isRaised?: true;
 }
 
 function describeProgress(host: HostState, { task, tried, end }: Simulation): Progress | null {
@@ -161,10 +169,14 @@ function describeProgress(host: HostState, { task, tried, end }: Simulation): Pr
   if (fate === 'delivered') {
     const where = alert.deliveries.length > 0 ? ' It is in the inbox.' : '';
     const by = senders.length > 0 ? ` by ${listed(senders)}` : '';
-    return { state: 'delivered', text: `${event} was delivered${by} at ${clock(sentAt ?? alert.at)}.${where}` };
+    return {
+      state: 'delivered',
+      isRaised: true,
+      text: `${event} was delivered${by} at ${clock(sentAt ?? alert.at)}.${where}`,
+    };
   }
 
   const isUnderWay = fate === 'waiting' && account.error === '';
   const obstacle = obstacleOf(host, account) || 'its delivery is unknown';
-  return { state: isUnderWay ? 'waiting' : 'failed', text: `${event} was raised, but ${obstacle}.` };
+  return { state: isUnderWay ? 'waiting' : 'failed', isRaised: true, text: `${event} was raised, but ${obstacle}.` };
 }

@@ -15,7 +15,7 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { CheckField } from '../../../ui/fields.tsx';
 import { StatusGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { ask } from '../change-rule/questions.tsx';
+import { ask } from '../../../shared/change-rule/questions.tsx';
 import type { RuleCluster } from '../change-rule/rule-cluster.ts';
 import { outcomeWords, processAdvice, sharingWords, type MemberOutcomes } from './members-words.ts';
 

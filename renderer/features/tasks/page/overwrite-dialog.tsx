@@ -8,7 +8,7 @@ import { listed } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { TextDiffView } from '../../../ui/text-diff.tsx';
-import { ask } from '../change-rule/questions.tsx';
+import { ask } from '../../../shared/change-rule/questions.tsx';
 
 /** The members that have each unexpected script. */
 type OtherScripts = ReadonlyMap<string, readonly string[]>;

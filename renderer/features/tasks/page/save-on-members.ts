@@ -17,7 +17,7 @@ import type { ListedTask } from '../../../shared/api/tasks.ts';
 import { failureSentence } from '../../../shared/tasks/task-changes.ts';
 import { inWords } from '../../../state/selectors/words.ts';
 import { showNote } from '../../../ui/toasts.tsx';
-import { askAboutRest, changeRule, type Dialogue } from '../change-rule/change-rule.ts';
+import { askAboutRest, changeRule, type Dialogue } from '../../../shared/change-rule/change-rule.ts';
 import type { RuleCluster } from '../change-rule/rule-cluster.ts';
 import { askForMembers } from './members-dialog.tsx';
 import type { MemberOutcomes } from './members-words.ts';
@@ -31,10 +31,10 @@ export interface SaveOrder {
   /** The script that the edit began with. If a member has another one, the user sees that before it is overwritten. */
   readonly base: string | undefined;
   /** What changes beside the task. */
-  readonly rule: Pick<IntentOf<'save'>, 'affected' | 'oldHandler' | 'newHandler'>;
+  readonly rule: Pick<IntentOf<'save'>, 'replaced' | 'oldHandler' | 'newHandler'>;
   /** The members that have the task now. While one of them keeps the old version, its alerts and its handler stay. */
   readonly holders: readonly string[];
-  readonly dialogue: Pick<Dialogue, 'ask' | 'prepare' | 'isLeftBehind'>;
+  readonly dialogue: Pick<Dialogue, 'ask' | 'prepare'>;
   /** Called after each attempt in which a member has taken the task. */
   readonly onDefined: () => void;
   /** Called once all the chosen members have the task, even if that takes several attempts. */
@@ -105,7 +105,7 @@ class TaskSave {
 
     await changeRule(this.#cluster, intent, {
       ...dialogue,
-      saves: { ...rule, content },
+      saves: { oldHandler: rule.oldHandler, newHandler: rule.newHandler, content },
       onOutcome: (outcome, remark) => this.#record(outcome, remark),
       askAboutRest: (outcome) => this.#askAboutFailures(outcome),
       onOutdated: (failure) => (this.#outdated = failure),

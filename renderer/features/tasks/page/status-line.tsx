@@ -2,17 +2,15 @@
 import { ChevronRight, Info } from 'lucide-react';
 import { useDeferredValue, useMemo, type ReactElement, type ReactNode } from 'react';
 import { eventAccounts } from '../../../../electron/contract/alert-account.ts';
-import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
 import { stateText } from '../../../../member/api/firing-account.ts';
 import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
 import type { TaskContent } from '../../../shared/api/tasks.ts';
-import { useCanChange, useHost } from '../../../shared/app/lab-context.tsx';
+import { useHost } from '../../../shared/app/lab-context.tsx';
 import { openSearch, openTopic } from '../../../shared/app/session.ts';
 import { handlerIcon } from '../../../shared/icons/handler-icons.ts';
 import { startOf } from '../../../shared/rule-view/record.ts';
 import { useChanges } from '../../../shared/rule-view/use-record.ts';
 import { capital, coarseAge, counted, hourMinute, listed, startTime } from '../../../state/selectors/words.ts';
-import { Button } from '../../../ui/button.tsx';
 import { wallNow } from '../../../ui/clock.ts';
 import { SeverityGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
@@ -22,10 +20,8 @@ import type { HealthRow } from '../health/health-rows.ts';
 import type { Sending, TaskReceiver } from '../health/task-receivers.ts';
 import { stateLabel, stateLook, subjectsText, useKnowsAllAlerts, worstFirst } from '../health/task-state.ts';
 import { useSending, useWirings } from '../health/use-sending.ts';
-import { changeRule } from '../change-rule/change-rule.ts';
-import { handlerNames } from '../change-rule/open-alerts.ts';
-import { judgeEdit } from '../change-rule/left-behind.ts';
-import { useRuleCluster } from '../change-rule/rule-cluster.ts';
+import { consequenceFinder } from '../../../../electron/contract/consequences.ts';
+import { outlinedTask } from '../../../../member/tasks/outline-task.ts';
 
 interface StatusLineProps {
   readonly row: HealthRow;
@@ -40,7 +36,6 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
   const alerts = row.firing ?? [];
   const [worst] = worstFirst(alerts);
   const isDisabled = row.enabledOn.length === 0;
-  const hasNoOpenAlert = row.firing?.length === 0 && knowsAllAlerts;
 
   return (
     <div
@@ -59,7 +54,6 @@ export function StatusLine({ row, content, destination }: StatusLineProps): Reac
         </StatusLink>
       )}
       <ReceiversLink row={row} sending={sending} />
-      {hasNoOpenAlert && <FormerDestination id={row.id} handlers={sending.former} />}
       <EditWarning row={row} content={content} destination={destination} />
     </div>
   );
@@ -160,46 +154,23 @@ function useDeliveryText({ id, firing }: HealthRow): string | null {
   return firing?.length ? 'delivered' : null;
 }
 
-/** Offered once the alerts have ended for which an earlier destination was kept. */
-function FormerDestination({
-  id,
-  handlers,
-}: {
-  readonly id: string;
-  readonly handlers: readonly HandlerSpec[];
-}): ReactElement | null {
-  const cluster = useRuleCluster();
-  if (!useCanChange() || handlers.length === 0) return null;
-
-  const remove = async (): Promise<void> => {
-    const intent = {
-      kind: 'retire',
-      id,
-      members: [],
-      isShared: false,
-      topics: handlers.map(({ topic }) => topic),
-    } as const;
-    await changeRule(cluster, intent, { isDestructive: () => true });
-  };
-
-  return (
-    <Button needs="change" title={`${handlerNames(handlers)} still gets this rule’s OKs.`} onClick={remove}>
-      Remove the old destination
-    </Button>
-  );
-}
-
 /** Warns while the edit on screen would leave open alerts without a rule that can end them. */
 function EditWarning({ row: { model, firing }, content }: StatusLineProps): ReactElement | null {
   const edited = useDeferredValue(content);
   const hasAlerts = firing !== null && firing.length > 0;
-  const judge = useMemo(() => (hasAlerts ? judgeEdit(model, edited) : null), [hasAlerts, model, edited]);
+  const judge = useMemo(() => {
+    if (!hasAlerts) return null;
+    const next = outlinedTask(edited);
+    return next.outline.known === 'nothing'
+      ? null
+      : consequenceFinder({ gone: [outlinedTask(model)], running: [next] });
+  }, [hasAlerts, model, edited]);
   const reasons = useMemo(() => (firing ?? []).flatMap((alert) => judge?.(alert) ?? []), [firing, judge]);
 
   const count = reasons.length;
   if (count === 0) return null;
 
-  const verb = reasons.every(({ isCertain }) => isCertain) ? 'leaves' : 'may leave';
+  const verb = reasons.every(({ kind }) => kind !== 'maybe-left') ? 'leaves' : 'may leave';
 
   return (
     <p

@@ -2,6 +2,8 @@
 import {
   Database,
   Ellipsis,
+  GitCompare,
+  GitPullRequestArrow,
   History,
   ListChecks,
   Pause,
@@ -15,21 +17,24 @@ import {
 import { useState, type ReactElement } from 'react';
 import { scriptWithDatabases } from '../../../../member/base/rules/dbrp-statement.ts';
 import { useUnreadCatalogs } from '../../../shared/api/catalog.ts';
-import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
+import type { Dbrp, ListedTemplate, TaskContent } from '../../../shared/api/tasks.ts';
 import { keyText } from '../../../shared/app/keys.ts';
-import { useAddress, useCanChange } from '../../../shared/app/lab-context.tsx';
+import { useAddress, useCanChange, useIsLab } from '../../../shared/app/lab-context.tsx';
 import { openBacktest } from '../../../shared/backtest/backtest-run.ts';
 import { download } from '../../../shared/files/download.ts';
 import { kapacitorCommand } from '../../../state/selectors/commands.ts';
 import { Button } from '../../../ui/button.tsx';
 import { ButtonMenu, type MenuItem } from '../../../ui/menu.tsx';
 import { useTaskActions } from '../change-rule/use-task-actions.ts';
+import { VersionsDialog } from '../versions/versions-dialog.tsx';
+import { DeployDialog } from './deploy-dialog.tsx';
 import { DatabasesDialog } from './task-databases.tsx';
 import type { TaskSaving } from './use-save-task.tsx';
 import type { PageSubject } from './use-task-draft.ts';
 
 interface TaskMenuProps extends PageSubject {
   readonly content: TaskContent;
+  readonly templates: readonly ListedTemplate[];
   readonly saving: TaskSaving;
   /** Null if the script can't be edited. */
   readonly format: (() => void) | null;
@@ -37,12 +42,23 @@ interface TaskMenuProps extends PageSubject {
   readonly canSave: boolean;
 }
 
-export function TaskMenu({ task, template, content, saving, format, isEdited, canSave }: TaskMenuProps): ReactElement {
+export function TaskMenu({
+  task,
+  template,
+  templates,
+  content,
+  saving,
+  format,
+  isEdited,
+  canSave,
+}: TaskMenuProps): ReactElement {
   const { id } = content;
   const actions = useTaskActions();
   const canChange = useCanChange();
   const isLoading = useUnreadCatalogs().length > 0;
-  const [areDatabasesOpen, setDatabasesOpen] = useState(false);
+  const isLab = useIsLab();
+  const [dialog, setDialog] = useState<'databases' | 'versions' | 'deploy' | null>(null);
+  const close = (): void => setDialog(null);
 
   // The commands for the other members would differ only in the address.
   const address = useAddress(saving.members[0] ?? null);
@@ -79,7 +95,7 @@ export function TaskMenu({ task, template, content, saving, format, isEdited, ca
         needs: 'change',
         detail: databasesObstacle ?? '',
         isOff: isLoading || databasesObstacle !== null,
-        run: () => setDatabasesOpen(true),
+        run: () => setDialog('databases'),
       },
       !saving.isShared && {
         name: 'Choose members',
@@ -88,6 +104,15 @@ export function TaskMenu({ task, template, content, saving, format, isEdited, ca
         isOff: !canSave,
         run: saving.choose,
       },
+      task && { name: 'Versions', icon: GitCompare, run: () => setDialog('versions') },
+      isLab &&
+        task && {
+          name: 'Deploy to…',
+          icon: GitPullRequestArrow,
+          detail: isEdited ? 'save first' : '',
+          isOff: isEdited,
+          run: () => setDialog('deploy'),
+        },
       task && { name: 'Backtest', icon: History, run: () => openBacktest({ subject: id }) },
       { name: 'Save as file', icon: Save, isOff: content.script === '', run: () => saveAsFile(content) },
     ],
@@ -102,8 +127,13 @@ export function TaskMenu({ task, template, content, saving, format, isEdited, ca
   const offered = groups.map((group) => group.flatMap((item) => item || []).filter(isAllowed));
 
   const saveDatabases = (dbrps: readonly Dbrp[]): Promise<void> => {
-    setDatabasesOpen(false);
+    close();
     return saving.saveDatabases(dbrps);
+  };
+
+  const restore = (version: TaskContent): void => {
+    close();
+    void saving.restore(version);
   };
 
   return (
@@ -114,9 +144,13 @@ export function TaskMenu({ task, template, content, saving, format, isEdited, ca
         groups={offered.filter((group) => group.length > 0)}
         trigger={<Button look="ghost" bare icon={Ellipsis} aria-label={`Actions for ${id}`} />}
       />
-      {areDatabasesOpen && task !== undefined && (
-        <DatabasesDialog row={task} onChange={saveDatabases} onClose={() => setDatabasesOpen(false)} />
+      {dialog === 'databases' && task !== undefined && (
+        <DatabasesDialog row={task} onChange={saveDatabases} onClose={close} />
       )}
+      {dialog === 'versions' && task !== undefined && (
+        <VersionsDialog {...{ templates, isEdited }} task={task.model} onRestore={restore} onClose={close} />
+      )}
+      {dialog === 'deploy' && <DeployDialog task={id} onClose={close} />}
     </>
   );
 }

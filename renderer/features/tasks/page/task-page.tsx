@@ -75,7 +75,7 @@ export function TaskPage(props: TaskPageProps): ReactElement {
       {content.isTemplate !== true && (
         <FireButton simulation={simulation} whyOff={isEdited ? whyNoSave : null} onFire={saveAndFire} />
       )}
-      <TaskMenu {...{ task, template, content, saving, format, isEdited }} canSave={page.isValid} />
+      <TaskMenu {...{ task, template, templates, content, saving, format, isEdited }} canSave={page.isValid} />
       <SaveButtons {...{ draft, saving, isEdited }} whyOff={whyNoSave} />
     </>
   );
@@ -101,7 +101,7 @@ export function TaskPage(props: TaskPageProps): ReactElement {
           <Diagnoses row={task} />
         </>
       )}
-      <SimulationNote simulation={simulation} className={noticeLine} />
+      <SimulationNote simulation={simulation} saved={task?.model} className={noticeLine} />
       {!isNew && (
         <>
           {saving.isShared && isEdited && <p className={classes(noticeLine, 'text-ink-2')}>{everywhere}</p>}

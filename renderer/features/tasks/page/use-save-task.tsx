@@ -1,14 +1,16 @@
 /** A task's one Save. It asks its questions first, then writes the service, and has the host write the rule. */
 import { useEffect, useRef, useState } from 'react';
+import type { IntentOf } from '../../../../electron/contract/rule-change.ts';
 import { useMemberApi } from '../../../shared/api/member-api.ts';
 import type { Dbrp, TaskContent } from '../../../shared/api/tasks.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useHost, useMemberNames } from '../../../shared/app/lab-context.tsx';
+import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import { handlerReceiver } from '../form/receivers.ts';
 import { canSendForReal, ReplaceAddressDialog, SendForRealDialog } from '../form/redirection.tsx';
 import type { RuleDestination } from '../form/use-destination.ts';
-import { judgeRuleEdit, type RuleEdit } from '../change-rule/edit-rule.ts';
-import { ask } from '../change-rule/questions.tsx';
+import { editQuestion } from '../change-rule/edit-rule.ts';
+import { ask } from '../../../shared/change-rule/questions.tsx';
 import { useRuleCluster } from '../change-rule/rule-cluster.ts';
 import type { TaskRow } from '../task-rows.ts';
 import { askForMembers } from './members-dialog.tsx';
@@ -21,6 +23,8 @@ export interface TaskSaving {
   /** Lets the user choose the members first. */
   readonly choose: () => void;
   readonly saveDatabases: (dbrps: readonly Dbrp[]) => Promise<void>;
+  /** Saves an earlier version in the place of the present one. */
+  readonly restore: (content: TaskContent) => Promise<void>;
   readonly members: readonly string[];
   /** True if a save reaches all members by itself. */
   readonly isShared: boolean;
@@ -29,16 +33,19 @@ export interface TaskSaving {
 }
 
 /** The saved tasks that this content changes. */
-function changedVersions(content: TaskContent, rows: readonly TaskRow[], savedScript: string): RuleEdit['versions'] {
-  const tasks = rows.map(({ model }) => model);
-  if (content.isTemplate !== true)
-    return tasks.filter(({ id }) => id === content.id).map((before) => ({ before, after: content }));
+function replacedTasks(
+  content: TaskContent,
+  rows: readonly TaskRow[],
+  savedScript: string,
+): IntentOf<'save'>['replaced'] {
+  const isReplaced = (task: TaskRow['model']): boolean => {
+    if (content.isTemplate !== true) return task.id === content.id;
 
-  // An original doesn't list a task's template, but the task has a copy of its script.
-  const users = tasks.filter((task) =>
-    task['template-id'] === undefined ? task.script === savedScript : task['template-id'] === content.id,
-  );
-  return users.map((before) => ({ before, after: { ...before, script: content.script } }));
+    // An original doesn't list a task's template, but the task has a copy of its script.
+    return task['template-id'] === undefined ? task.script === savedScript : task['template-id'] === content.id;
+  };
+  const tasks = rows.map(({ model }) => model).filter(isReplaced);
+  return tasks.map(({ id, script, dbrps, vars }) => ({ id, script, dbrps, vars }));
 }
 
 export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows: readonly TaskRow[]): TaskSaving {
@@ -52,9 +59,12 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
   const marks = useSavedMarks(draft);
   const isSaving = useRef(false);
 
-  const orderFor = (content: TaskContent, next?: () => Promise<void>): SaveOrder => {
-    const edit = describeEdit(content, draft, destination, rows);
-    const { rule, ...dialogue } = judgeRuleEdit(cluster, edit);
+  const orderFor = (
+    content: TaskContent,
+    next?: () => Promise<void>,
+    handlers = enteredHandlers(destination),
+  ): SaveOrder => {
+    const rule = { replaced: replacedTasks(content, rows, draft.text.base), ...handlers };
 
     const prepare = async (): Promise<boolean> => {
       const service = await saveService(cluster.name, content.id, destination, maySendForReal);
@@ -72,7 +82,7 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
       base,
       rule,
       holders: draft.holders,
-      dialogue: { ...dialogue, prepare },
+      dialogue: { ask: editQuestion(cluster, { content, ...handlers }), prepare },
       next,
       onSaved: marks.onSaved,
       onDefined: marks.onDefined,
@@ -102,6 +112,7 @@ export function useSaveTask(draft: TaskDraft, destination: RuleDestination, rows
     save: (next) => saveUnlessSaving(orderFor(draft.content, next)),
     choose: () => void chooseAndSave(orderFor(draft.content)),
     saveDatabases: (dbrps) => saveUnlessSaving(orderFor({ ...draft.content, dbrps })),
+    restore: (content) => saveUnlessSaving(orderFor(content, undefined, followingHandlers(destination, content))),
   };
 }
 
@@ -140,19 +151,19 @@ function useSavedMarks({ start, form, content, text, change, discardForm }: Task
   };
 }
 
-function describeEdit(
-  content: TaskContent,
-  draft: TaskDraft,
-  destination: RuleDestination,
-  rows: readonly TaskRow[],
-): RuleEdit {
-  const { changesHandler, saved, handler } = destination;
-  return {
-    id: content.id,
-    versions: changedVersions(content, rows, draft.text.base),
-    oldHandler: changesHandler ? saved : undefined,
-    newHandler: changesHandler ? (handler ?? undefined) : undefined,
-  };
+/** The rule's handler before and after. Both are missing if it stays as it is. */
+type Handlers = Pick<IntentOf<'save'>, 'oldHandler' | 'newHandler'>;
+
+function enteredHandlers({ changesHandler, saved, handler }: RuleDestination): Handlers {
+  return changesHandler ? { oldHandler: saved, newHandler: handler ?? undefined } : {};
+}
+
+/** If an earlier version has another topic, the rule's handler goes there too, or nobody would be paged. */
+function followingHandlers({ saved, isLocked }: RuleDestination, content: TaskContent): Handlers {
+  const { topics } = factsOf(content);
+  const [topic] = topics;
+  const stays = saved === undefined || isLocked || topic === undefined || topics.includes(saved.topic);
+  return stays ? {} : { oldHandler: saved, newHandler: { ...saved, topic } };
 }
 
 type ServiceOutcome =

@@ -8,6 +8,8 @@ import type { Claim } from '../../../shared/rule-view/claims.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { ButtonMenu } from '../../../ui/menu.tsx';
+import { SaveMarks } from '../versions/save-marks.tsx';
+import { useVersions } from '../versions/use-versions.ts';
 import { chartContent } from './chart-content.ts';
 import { useOtherGroupsSpells, useRecordedSpells } from './use-recorded-spells.ts';
 import type { ViewPaneState } from './use-view-pane.ts';
@@ -29,6 +31,7 @@ export function ViewChart({ pane, view: ofAllGroups, rows, chosen, height, edito
   const view = pane.chosenAlone ?? ofAllGroups;
   const isLive = pane.choice.kind === 'recent';
 
+  const versions = useVersions(pane.subject.row?.model).value?.versions ?? [];
   const recorded = useRecordedSpells(pane, chosen, view.fromMs);
   const recordedOthers = useOtherGroupsSpells(pane, chosen, view.fromMs);
 
@@ -67,7 +70,9 @@ export function ViewChart({ pane, view: ofAllGroups, rows, chosen, height, edito
         thresholds={thresholds.map(withEditor)}
         lanes={lanes}
         onChoose={choose}
-      />
+      >
+        {(frame) => <SaveMarks {...{ versions, frame, fromMs, isLive }} toMs={view.toMs} />}
+      </TimeChart>
     </div>
   );
 }

@@ -7,15 +7,18 @@ import type {
   RuleIntent,
   RuleOutcome,
   RulePlan,
-} from '../../../../electron/contract/rule-change.ts';
-import type { SavedEdit } from '../../../shared/api/confirm-change.ts';
-import { failureSentence, nothingChosen, showNotes } from '../../../shared/tasks/task-changes.ts';
-import { listed } from '../../../state/selectors/words.ts';
-import { showNote } from '../../../ui/toasts.tsx';
+} from '../../../electron/contract/rule-change.ts';
+import type { SavedEdit } from '../api/confirm-change.ts';
+import { failureSentence, nothingChosen, showNotes, type RuleChanges } from '../tasks/task-changes.ts';
+import { listed } from '../../state/selectors/words.ts';
+import { showNote } from '../../ui/toasts.tsx';
 import { askToRetry } from './questions.tsx';
-import type { RuleCluster } from './rule-cluster.ts';
 
-type Cluster = Pick<RuleCluster, 'name' | 'changes'>;
+interface Cluster {
+  /** The name of its tab. */
+  readonly name: string;
+  readonly changes: RuleChanges;
+}
 
 /** What one kind of change asks and says. Each part is optional. */
 export interface Dialogue {
@@ -23,8 +26,6 @@ export interface Dialogue {
   readonly ask?: (plan: RulePlan, intent: RuleIntent) => Promise<RuleChoice | null>;
   /** Whether a lab asks for a confirmation too. */
   readonly isDestructive?: (plan: RulePlan) => boolean;
-  /** Picks from the alerts that have opened during the change. By default, all are left behind. */
-  readonly isLeftBehind?: (alert: RuleAlert) => boolean;
   /** What a production cluster's confirmation shows the diff of. */
   readonly saves?: SavedEdit;
   /** Runs before the first attempt, once the user has confirmed it. If it returns false, nothing is sent. */
@@ -68,7 +69,7 @@ export async function changeRule(cluster: Cluster, first: RuleIntent, dialogue: 
     if (outcome.undo !== null && outcome.undo.members.length > 0) undo.push(outcome.undo);
     remark = showNotes(outcome.notes);
     dialogue.onOutcome?.(outcome, remark);
-    showOpened(outcome.opened.filter(dialogue.isLeftBehind ?? (() => true)));
+    showOpened(outcome.opened);
 
     const outdated = outcome.failures.find(({ isOutdated }) => isOutdated === true);
     if (outdated !== undefined) sayOutdated(dialogue, outdated, outcome.left);
@@ -127,7 +128,6 @@ const forceLabels: Partial<Record<RuleIntent['kind'], string>> = {
   delete: 'Delete anyway',
   rename: 'Rename anyway',
   save: 'Delete the handler anyway',
-  retire: 'Remove it anyway',
 };
 
 function forceLabel({ kind, givesUpAlerts }: RuleIntent): string | undefined {

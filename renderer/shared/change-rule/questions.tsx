@@ -1,14 +1,14 @@
 /** The questions that a change to a rule asks. They outlast its page, and the palette asks them too. */
 import { Fragment, useState, type ComponentProps, type ReactElement } from 'react';
 import { create } from 'zustand';
-import type { RuleAlert, RuleChoice } from '../../../../electron/contract/rule-change.ts';
-import { firingKey } from '../../../../member/api/firing-account.ts';
-import { useIsLab } from '../../../shared/app/lab-context.tsx';
-import { useSession } from '../../../shared/app/session.ts';
-import { Button } from '../../../ui/button.tsx';
-import { Dialog } from '../../../ui/dialog.tsx';
-import { SeverityGlyph } from '../../../ui/glyphs.tsx';
-import { VisibleRows } from '../../../ui/visible-rows.tsx';
+import type { RuleAlert, RuleChoice } from '../../../electron/contract/rule-change.ts';
+import { firingKey } from '../../../member/api/firing-account.ts';
+import { useIsLab } from '../app/lab-context.tsx';
+import { useSession } from '../app/session.ts';
+import { Button } from '../../ui/button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { SeverityGlyph } from '../../ui/glyphs.tsx';
+import { VisibleRows } from '../../ui/visible-rows.tsx';
 
 /** For each cluster, the questions in the order in which they were asked. */
 const useQuestions = create<Readonly<Record<string, readonly ReactElement[]>>>(() => ({}));
@@ -50,6 +50,8 @@ export interface AlertsQuestion {
   readonly text: string;
   /** The main button. */
   readonly action: string;
+  /** The answers, if they are not to end the alerts now or to keep them open. */
+  readonly answers?: Readonly<Record<'end' | 'keep', string>>;
   /** What each answer leads to. */
   readonly effects: Readonly<Record<'end' | 'keep', string>>;
   /** The answer that a lab preselects. On a connection, the user must choose. */
@@ -77,6 +79,7 @@ function AlertsDialog({
   // Null while the user has yet to choose.
   const result = clearable.length === 0 ? 'none' : choice;
   const them = clearable.length === 1 ? 'it' : 'them';
+  const { answers = { end: `End ${them}`, keep: `Keep ${them} open` } } = question;
 
   return (
     <Question
@@ -101,7 +104,7 @@ function AlertsDialog({
                     className="mt-0.5 size-4 shrink-0 accent-(--kl-solid)"
                   />
                   <span>
-                    <b className="block font-[550]">{value === 'end' ? `End ${them}` : `Keep ${them} open`}</b>{' '}
+                    <b className="block font-[550]">{answers[value]}</b>{' '}
                     <span className="text-xs text-ink-2">{effects[value]}</span>
                   </span>
                 </label>

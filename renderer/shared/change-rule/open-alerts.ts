@@ -1,15 +1,14 @@
 /** The question about the open alerts that a change to a rule would leave behind, and the words for its answers. */
-import type { RuleChoice, RulePlan } from '../../../../electron/contract/rule-change.ts';
-import { firingKey } from '../../../../member/api/firing-account.ts';
-import { taskOfTopic } from '../../../../member/base/rules/script-topic.ts';
-import { failureSentence } from '../../../shared/tasks/task-changes.ts';
-import { listed } from '../../../state/selectors/words.ts';
+import type { RuleChoice, RulePlan } from '../../../electron/contract/rule-change.ts';
+import { firingKey } from '../../../member/api/firing-account.ts';
+import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
+import { failureSentence } from '../tasks/task-changes.ts';
+import { listed } from '../../state/selectors/words.ts';
 import { askAboutAlerts, type AlertsQuestion } from './questions.tsx';
-import type { RuleCluster } from './rule-cluster.ts';
 
 /** Asks what becomes of the plan's alerts. `unknown` says why there may be more. Null if the user cancels. */
 export async function chooseAboutAlerts(
-  cluster: Pick<RuleCluster, 'name'>,
+  cluster: { readonly name: string },
   { alerts, unknown }: Pick<RulePlan, 'alerts' | 'unknown'>,
   words: Omit<AlertsQuestion, 'alerts' | 'unknown'>,
 ): Promise<RuleChoice | null> {

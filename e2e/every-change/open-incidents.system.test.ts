@@ -1,0 +1,205 @@
+/** Changes during an incident, judged at the pager: a deadman's silent host, another address, and alerts that are given up. */
+import { expect, test } from 'vitest';
+import { listVersions } from '../../member/api/routes/task-past.ts';
+import { createTask, deleteTask, replaceTask } from '../../member/api/routes/tasks.ts';
+import { createHandler, listHandlers } from '../../member/api/routes/topics.ts';
+import { openEngine } from './engine.ts';
+import { changes, ruleHandlerOf, taskOf } from './rules.ts';
+
+const [first] = changes.limit;
+const post = (name, more = {}) => ({
+  topic: 'ops',
+  id: 'pager',
+  kind: 'post',
+  match: '',
+  options: { url: `http://pager/${name}` },
+  ...more,
+});
+const toldAt = (site, name) =>
+  site.pages.filter(({ url }) => url === `http://pager/${name}`).map(({ event }) => `${event.level} ${event.id}`);
+const shapes = [
+  [1, false],
+  [3, false],
+  [3, true],
+];
+
+/** A deadman that has paged for the host `a`, and has two versions. */
+async function silentHost(shape, prefix, sending) {
+  const opened = await openEngine(...shape);
+  const { site, send, members } = opened;
+  const alert = `.id('${prefix}:{{ index .Tags "host" }}').stateChangesOnly()${sending}`;
+  const script = `stream|from().measurement('job').groupBy('host')|deadman(0.0, 3s)${alert}`;
+  const task = { ...taskOf(first, { route: 'direct' }), script };
+
+  await send(createHandler('ops', post('first')));
+  for (const host of ['a', 'b']) site.fail(host);
+  for (const member of members) await send(createTask({ ...task, script: `// First\n${script}` }), member);
+  for (const member of members) await send(replaceTask('jobs', task), member);
+  await site.pass(10_000);
+  site.mute('a');
+  await site.pass(15_000);
+  expect(toldAt(site, 'first')).toEqual([expect.stringMatching(/^CRITICAL .*:a$/)]);
+
+  /** Returns what the pager has been told while the host stays silent, and what it is told once the host returns. */
+  const untilReturn = async (id) => {
+    await site.pass(20_000);
+    const meanwhile = toldAt(site, 'first').slice(1);
+    site.fail('a');
+    await site.pass(20_000);
+
+    const numbers = [];
+    for (const name of site.names)
+      numbers.push((await send(listVersions(id), name)).versions.map(({ number }) => number));
+    return {
+      meanwhile,
+      afterwards: toldAt(site, 'first').slice(1 + meanwhile.length),
+      versions: [...new Set(numbers.map(String))],
+    };
+  };
+  return { ...opened, task, untilReturn };
+}
+
+const inTopic = ".topic('ops')";
+const inScript = ".post('http://pager/first')";
+const rule = { id: 'jobs', topics: ['ops'] };
+
+test.for(shapes)('a renamed deadman keeps its incident and its versions (%i, %s)', async (shape) => {
+  const { change, untilReturn } = await silentHost(shape, 'silent', inTopic);
+  await change({ ...rule, kind: 'rename', newName: 'builds' });
+
+  expect(await untilReturn('builds')).toEqual({ meanwhile: [], afterwards: ['OK silent:a'], versions: ['2,1'] });
+});
+
+test.for([inTopic, inScript])('a renamed deadman with its name in the IDs pages anew, with %s', async (sending) => {
+  const { change, untilReturn } = await silentHost([3, true], '{{ .TaskName }}', sending);
+  await change({ ...rule, kind: 'rename', newName: 'builds' }, 'keep');
+
+  expect(await untilReturn('builds')).toEqual({
+    meanwhile: ['CRITICAL builds:a'],
+    afterwards: ['OK builds:a'],
+    versions: ['2,1'],
+  });
+});
+
+test('a deadman that is renamed as apply does it keeps its incident', async () => {
+  const { send, task, untilReturn } = await silentHost([3, true], 'silent', inTopic);
+  await send(createTask({ ...task, id: 'builds' }));
+  await send(deleteTask('jobs'));
+
+  expect(await untilReturn('builds')).toMatchObject({ meanwhile: [], afterwards: ['OK silent:a'] });
+});
+
+test.for([
+  ...shapes.map((shape) => [shape, inTopic, 'keep', []]),
+  [[3, true], inTopic, 'end', ['OK silent:a', 'CRITICAL silent:a']],
+  [[3, true], inScript, 'end', ['OK silent:a', 'CRITICAL silent:a']],
+  [[1, false], inScript, 'end', ['OK silent:a', 'CRITICAL silent:a']],
+])(
+  'Undo brings back the incident and the versions of a deadman (%j, %s, %s)',
+  async ([shape, sending, answer, meanwhile]) => {
+    const { site, change, untilReturn } = await silentHost(shape, 'silent', sending);
+    const { undo } = await change({ ...rule, kind: 'delete' }, answer);
+    await site.pass(5_000);
+    await change(undo);
+
+    expect(await untilReturn('jobs')).toEqual({ meanwhile, afterwards: ['OK silent:a'], versions: ['2,1'] });
+  },
+);
+
+test('a deadman that is deleted and defined again begins afresh', async () => {
+  const { send, change, task, untilReturn } = await silentHost([3, true], 'silent', inTopic);
+  await change({ ...rule, kind: 'delete' });
+  await send(createTask(task));
+
+  expect(await untilReturn('jobs')).toEqual({ meanwhile: ['OK silent:a'], afterwards: [], versions: ['1'] });
+});
+
+async function firing(shape, handler, route = 'direct') {
+  const opened = await openEngine(...shape);
+  const { site, send, members } = opened;
+  if (handler !== null) await send(createHandler('ops', handler));
+  for (const member of members) await send(createTask(taskOf(first, { route })), member);
+  await site.pass(5_000);
+
+  const handlerIds = async () => (await send(listHandlers('ops'))).handlers.map(({ id }) => id);
+  const readdress = (answer) => {
+    const newHandler = { ...handler, options: { ...handler.options, url: 'http://pager/second' } };
+    return opened.change(
+      { kind: 'readdress', id: handler.id, members: site.names.slice(0, 1), oldHandler: handler, newHandler },
+      answer,
+    );
+  };
+  return { ...opened, handlerIds, readdress };
+}
+
+test.for([
+  [[1, false], {}],
+  [[3, true], {}],
+  [[3, true], { match: `"host" == 'a' OR "host" == 'c'` }],
+  [[3, true], { match: 'level() == CRITICAL', options: { url: 'http://pager/first', 'until-ok': true } }],
+])(
+  'both addresses of a handler get the OK when the alert ends, and the old one then goes (%j, %j)',
+  async ([shape, more]) => {
+    const { site, handlerIds, readdress } = await firing(shape, post('first', more));
+    site.fail('a');
+    await site.pass(10_000);
+    expect(await readdress('end')).toMatchObject({ failures: [], left: [] });
+    await site.pass(90_000);
+    expect([toldAt(site, 'first'), toldAt(site, 'second')]).toEqual([['CRITICAL job:a'], ['CRITICAL job:a']]);
+
+    site.fail('c');
+    await site.pass(5_000);
+    site.pager = 'is down';
+    site.recover('a');
+    await site.pass(90_000);
+    expect(await handlerIds()).toEqual(['pager', 'pager.old']);
+
+    site.pager = 'accepts';
+    await site.pass(120_000);
+    expect(toldAt(site, 'first')).toEqual(['CRITICAL job:a', 'OK job:a']);
+    expect(toldAt(site, 'second')).toEqual(['CRITICAL job:a', 'CRITICAL job:c', 'OK job:a']);
+    expect(await handlerIds()).toEqual(['pager']);
+  },
+);
+
+test('the new address gets only the alerts that the handler selects, and the old one can be left out', async () => {
+  const { site, handlerIds, readdress } = await firing([3, true], post('first', { match: `"host" == 'a'` }));
+  for (const host of ['a', 'b']) site.fail(host);
+  await site.pass(10_000);
+  await readdress('keep');
+  expect(await handlerIds()).toEqual(['pager']);
+
+  site.recover('a');
+  await site.pass(10_000);
+  expect([toldAt(site, 'first'), toldAt(site, 'second')]).toEqual([['CRITICAL job:a'], ['CRITICAL job:a', 'OK job:a']]);
+});
+
+test("a renamed rule's old destination goes once it has got its OK", async () => {
+  const { site, change, handlerIds, readdress } = await firing([3, true], ruleHandlerOf(first));
+  site.fail('a');
+  await site.pass(10_000);
+  await readdress('end');
+  await change({ ...rule, kind: 'rename', newName: 'builds' });
+  await site.pass(60_000);
+  expect(await handlerIds()).toEqual(['rule-builds', 'rule-builds.old']);
+
+  site.recover('a');
+  await site.pass(20_000);
+  expect(toldAt(site, 'first')).toEqual(['CRITICAL job:a', 'OK job:a']);
+  expect(await handlerIds()).toEqual(['rule-builds']);
+});
+
+test.for(shapes)('the waiting alerts that the user has given up are never sent (%i, %s)', async (shape) => {
+  const { site, change } = await firing(shape, null, 'script');
+  site.pager = 'is down';
+  site.fail('a');
+  await site.pass(20_000);
+
+  const { force } = await change({ id: 'jobs', kind: 'delete', topics: [] }, 'keep');
+  expect(force.givesUpAlerts).toBe(true);
+  expect(await change(force)).toMatchObject({ left: [], notes: [] });
+
+  site.pager = 'accepts';
+  await site.pass(180_000);
+  expect(site.pages).toEqual([]);
+});

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { hasMask, withMaskedSecrets, withPresentSecrets } from './present-secrets.ts';
+
+const rule = (limit, sending, vars = {}) => ({
+  script: `stream\n    |from()\n    |alert()\n        .crit(lambda: "v" > ${limit})\n        ${sending}\n`,
+  vars,
+});
+const keys = { old: 'k3Jd8sLq92mZx7Tw4vB1nR6y', now: 'p9Xc2vN7bM4qW8eR5tY1uI3o', other: 'z5Hg7fD3sA9lK2jP6mN8bV4c' };
+
+const places = {
+  property: (key) => `.pagerDuty2().routingKey('${key}')`,
+  header: (key) => `.post('https://hooks.example/a').header('Authorization', 'Bearer ${key}')`,
+  path: (key) => `.post('https://hooks.example/services/${key}')`,
+  parameter: (key) => `.post('https://hooks.example/a?token=${key}&b=1')`,
+  login: (key) => `.post('https://bot:${key}@hooks.example/a')`,
+};
+
+test.for(Object.keys(places))('keeps the present secret in a %s, also if the old one was not kept', (name) => {
+  const [old, present] = [rule(1, places[name](keys.old)), rule(2, places[name](keys.now))];
+  const masked = withMaskedSecrets(old);
+
+  expect(masked.script).not.toContain(keys.old);
+  expect([hasMask(old), hasMask(masked)]).toEqual([false, true]);
+  for (const version of [old, masked])
+    expect(withPresentSecrets(version, present).value).toEqual(rule(1, places[name](keys.now)));
+});
+
+test('keeps the present value of a secret var, and restores the other vars', () => {
+  const vars = (token, limit) => ({ token: { type: 'string', value: token }, limit: { type: 'float', value: limit } });
+  const restored = withPresentSecrets(rule(1, '', vars(keys.old, 1)), rule(1, '', vars(keys.now, 2)));
+
+  expect(restored.value.vars).toEqual(vars(keys.now, 1));
+});
+
+test('leaves secrets that have only changed places', () => {
+  const both = (first, second) => `${places.path(first)}${places.path(second)}`;
+  const old = rule(1, both(keys.old, keys.other));
+
+  expect(withPresentSecrets(old, rule(2, both(keys.other, keys.old))).value).toEqual(old);
+});
+
+test.for([
+  ['has no such handler', ".log('/tmp/a')"],
+  ['sends to another server', places.header(keys.now).replace('hooks.example', 'new.example')],
+  ['has two candidates', places.header(keys.now) + places.header(keys.other)],
+])('names the line if the present version %s', ([, sending]) => {
+  expect(withPresentSecrets(rule(1, places.header(keys.old)), rule(2, sending)).error).toEqual(['line 5']);
+});
+
+test('names a secret var that the present version lacks', () => {
+  const old = rule(1, '', { token: { type: 'string', value: keys.old } });
+  expect(withPresentSecrets(old, rule(1, '')).error).toEqual(['the var token']);
+});

@@ -1,0 +1,107 @@
+/**
+ * Gives an earlier version of a task the secrets that the task has now, because those have usually been replaced for a
+ * reason. Two secrets belong together if they stand in the same place, such as after the same part of a URL.
+ */
+import { err, ok, type Result } from '../errors/result.ts';
+import { redacted, scriptWithoutSecrets, variableCleaner } from './find-secrets.ts';
+import { secretsInScript } from './secret-spans.ts';
+
+interface Variable {
+  readonly type: string;
+  readonly value?: unknown;
+}
+
+/** The parts of a task that may hold secrets. */
+interface Texts<Var extends Variable> {
+  readonly script: string;
+  readonly vars: Readonly<Record<string, Var>>;
+}
+
+const mask = (): string => redacted;
+
+/** The same version, with a mask in the place of each secret. */
+export function withMaskedSecrets<Var extends Variable>({ script, vars }: Texts<Var>): Texts<Var> {
+  const clean = variableCleaner(script);
+  const masked = Object.entries(vars).map(([name, one]) => [name, { ...one, value: clean(name, one.value, mask) }]);
+  return { script: scriptWithoutSecrets(script, mask), vars: Object.fromEntries(masked) };
+}
+
+/** Whether a secret of this version has been replaced by a mask. */
+export const hasMask = (texts: Texts<Variable>): boolean =>
+  JSON.stringify([texts.script, texts.vars]).includes(redacted);
+
+/** The result never has a mask. It fails with the places whose secret has no counterpart in the present version. */
+export function withPresentSecrets<Var extends Variable>(
+  old: Texts<Var>,
+  present: Texts<Var>,
+): Result<Texts<Var>, readonly string[]> {
+  const maskedOld = withMaskedSecrets(old);
+  const maskedPresent = withMaskedSecrets(present);
+  const lacking: string[] = [];
+
+  // A secret must never go to a server for which it was not meant.
+  const presentHosts = hostsIn(maskedPresent);
+  const mayReplace = hostsIn(maskedOld).isSubsetOf(presentHosts);
+
+  const { pieces, secrets } = splitAtSecrets(old.script);
+  const inPresent = splitAtSecrets(present.script).secrets;
+  const filled = secrets.map((secret) => {
+    const others = secrets.filter(({ place }) => place === secret.place);
+    const candidates = inPresent.filter(({ place }) => place === secret.place).map(({ text }) => text);
+    if (candidates.includes(secret.text)) return secret.text;
+
+    const counterpart =
+      mayReplace && candidates.length === others.length ? candidates[others.indexOf(secret)] : undefined;
+    if (counterpart === undefined) lacking.push(`line ${secret.line}`);
+    return counterpart ?? '';
+  });
+
+  const vars = Object.entries(old.vars).map(([name, variable]) => {
+    const masked = JSON.stringify(maskedOld.vars[name]?.value ?? null);
+    const value = present.vars[name]?.value;
+    if (!masked.includes(redacted) || JSON.stringify(value) === JSON.stringify(variable.value)) return [name, variable];
+
+    if (!mayReplace || masked !== JSON.stringify(maskedPresent.vars[name]?.value)) lacking.push(`the var ${name}`);
+    return [name, { ...variable, value }];
+  });
+
+  const script = pieces.map((piece, index) => piece + (filled[index] ?? '')).join('');
+  return lacking.length > 0 ? err([...new Set(lacking)]) : ok({ script, vars: Object.fromEntries(vars) });
+}
+
+function hostsIn({ script, vars }: Texts<Variable>): ReadonlySet<string> {
+  const text = `${script} ${JSON.stringify(vars)}`.replaceAll(redacted, '');
+  return new Set(text.match(/:\/\/[^\s'"\\/?#]*/g));
+}
+
+/** A script's secrets, and the texts around them. A mask counts as a secret. */
+function splitAtSecrets(script: string) {
+  const marker = '\0';
+  const texts: string[] = [];
+  const marked = script.split(redacted).join(marker);
+
+  let rest = '';
+  let end = 0;
+  const spans = secretsInScript(marked).filter(({ text }) => !text.includes(marker));
+  const masks = Array.from(marked.matchAll(new RegExp(marker, 'g')), ({ index }) => ({ from: index, text: marker }));
+  for (const { from, text } of [...spans, ...masks].sort((a, b) => a.from - b.from)) {
+    texts.push(text === marker ? redacted : text);
+    rest += marked.slice(end, from) + marker;
+    end = from + text.length;
+  }
+
+  const pieces = (rest + marked.slice(end)).split(marker);
+  let line = 1;
+  const secrets = texts.map((text, index) => {
+    const before = pieces[index] ?? '';
+    line += before.split('\n').length - 1;
+    return { text, line, place: placeAfter(before) };
+  });
+  return { pieces, secrets };
+}
+
+/** The end of the text before a secret, from the call or the declaration that holds it. */
+function placeAfter(before: string): string {
+  const start = Math.max(0, ...Array.from(before.matchAll(/[\s)][.|]\w{1,64}\(|\svar /g), ({ index }) => index + 1));
+  return before.slice(start).replaceAll(/\s/g, '');
+}
