@@ -5,7 +5,7 @@ export const topicOnly: Readonly<Record<string, string>> = {
   aggregate: 'Collects the events of each interval, and publishes one summary to another topic.',
   group:
     'Publishes one alert to another topic for all open alerts that have the same values in some tags. ' +
-    '[Grouping alerts](../guides/grouping.md) has an example, and [Groups](#groups) has the timing.',
+    '[Grouping alerts](../guides/grouping.md) has an example, and the timing.',
   publish: 'Publishes the event to other topics, whose handlers then get it.',
 };
 

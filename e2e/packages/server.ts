@@ -23,7 +23,7 @@ const defineTask = `
 
 /** What the manual says for systems without apt. */
 function installArchive(debian: Debian): void {
-  const guide = readFileSync(join(root, 'resources/docs/reference/servers-and-containers.md'), 'utf8');
+  const guide = readFileSync(join(root, 'resources/docs/reference/servers.md'), 'utf8');
   const [steps = 'false'] = /(?<=## Without apt\n[^]*?\n\n)( {4}.*\n)+/.exec(guide) ?? [];
   debian.run(`
     dpkg-deb --extract ${deb} unpacked

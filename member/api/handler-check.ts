@@ -1,4 +1,4 @@
-/** `GET /cluster/handler-checks`: whether a member's configuration lets a kind of handler send (app-routes.md). */
+/** `GET /cluster/handler-checks`: whether a member's configuration lets a kind of handler send (verdict.md#routes-for-the-app). */
 
 export const handlerChecksPath = '/cluster/handler-checks';
 

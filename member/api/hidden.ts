@@ -1,4 +1,4 @@
-/** What a login without the permission KapacitorAPI gets in place of what could be a secret (users-and-logins.md#who-may-call). */
+/** What a login without the permission KapacitorAPI gets in place of what could be a secret (users.md#who-may-call). */
 
 export const hiddenText = '[hidden: needs the permission KapacitorAPI]';
 

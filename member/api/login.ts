@@ -1,4 +1,4 @@
-/** The response to `GET /login` (users-and-logins.md#who-may-call). */
+/** The response to `GET /login` (users.md#who-may-call). */
 import { z } from 'zod';
 
 export const loginReport = z.object({

@@ -1,6 +1,13 @@
 /**
  * The cluster's time (rule D45). It is this member's own, unless most members agree on another one. Each clock is kept as
  * its offset from this member's monotonic clock, so a step of the own wall clock shows without a call.
+ *
+ * Members read each other's clocks about every 30 s, and every second while one differs. A reading lasts for two
+ * minutes, but only fresh ones make a member leave its clock.
+ *
+ * After its clock steps by over a second, a member forgets its readings and reads the clocks at once. Queries and HTTP
+ * writes wait for the result, for at most 2 s. Queries also wait after a start. Why: a member can't tell a wrong step
+ * from a sleep that its monotonic clock has missed.
  */
 import type { Now } from '../base/cores/core.ts';
 import type { Millis } from '../base/time/deadline.ts';

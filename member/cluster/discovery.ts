@@ -2,6 +2,15 @@
  * Finds or founds this member's cluster from `[rpc] join-addresses` (rule D37). A member without a cluster calls every
  * address, proves that it knows the join secret, and says that it is seeking. A member of a cluster answers such a call
  * with the usual `member add`. `founding.ts` decides what happens if nobody has a cluster yet.
+ *
+ * A removed member isn't added until somebody runs `member add` (rule D10). While its old cluster answers at one of its
+ * join addresses, it holds its alerts back, and isn't ready.
+ *
+ * A member that has lost its data joins under a new ID. If its RPC address is in its list, it removes the ID that had
+ * this address before, unless gossip finds that member running. Why: the old ID would stay a dead owner forever.
+ *
+ * Two clusters can still arise if most members lose their data while the others can't be reached. Members check the
+ * list once a minute, and warn.
  */
 import { earliest, never, type Millis } from '../base/time/deadline.ts';
 import { quoting, warning, warningTexts, type Warning } from '../health/warnings/warning.ts';

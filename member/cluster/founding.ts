@@ -4,6 +4,9 @@
  * A cluster begins when one member adds another, and a member can be added only once (rule D8). Only the first three
  * addresses of the list may do this. Any two pairs of them share a member, so a second cluster can't begin, whichever
  * links fail and whatever each member has seen.
+ *
+ * One DNS name stands for all its addresses. Members compare the first three addresses that DNS has given them, and
+ * found no cluster while these differ. Why: caches give answers of different ages, and each would allow other founders.
  */
 
 /** What the latest call to an address found. `apart`: a member that is in no cluster, and isn't looking for one. */

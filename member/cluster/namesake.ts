@@ -3,6 +3,9 @@
  * original is still running. The two members then advertise different addresses under one ID. The member that started
  * later calls the other address, gets a response, and refuses to join the cluster. From that call the earlier member
  * also learns of the conflict, and it keeps running with a warning.
+ *
+ * The later member exits with status 3 before it accepts any data, which tells systemd not to restart it. If the two
+ * can't reach each other within a minute of startup, both keep running and warn.
  */
 import type { Millis } from '../base/time/deadline.ts';
 import { warning, type Warning } from '../health/warnings/warning.ts';

@@ -1,7 +1,7 @@
 /**
  * Gossip-based membership: who is in the cluster and who is alive. It uses the wire format and behaviour of
  * hashicorp/memberlist (SWIM with the Lifeguard refinements), so our members and real memberlist nodes can share one
- * cluster. `resources/docs/internals/gossip.md` describes each file in this folder.
+ * cluster. `resources/docs/internals/membership.md#gossip` describes each file in this folder.
  *
  * The protocol guarantees that every member learns of every change in bounded time, through gossip or, failing that, a
  * full sync. A member that responds to probes is never declared dead. No network input can make the core throw or use
@@ -17,6 +17,19 @@
  * perform(gossip.step({ kind: 'command', request: 1, command }, now())); // dials 10.0.0.2
  * wakeAt(gossip.nextDeadline());
  * ```
+ *
+ * We differ from hashicorp/memberlist on purpose in these points.
+ *
+ * - If our own process was paused, probes and suspicions are extended by that time (invariant 6).
+ * - Messages are dropped if a name is empty, too long or not UTF-8, an address has neither 4 nor 16 bytes, or the
+ *   metadata is too large.
+ * - A packet unpacks to at most 40 MiB. At most 16,384 records are kept, and unfinished streams are limited too.
+ * - A refutation is queued under our name, not our address. The wire shows no difference.
+ * - An alive message at incarnation 0 about an unknown member leaves no record. Incarnations stop at 2³² − 1.
+ * - If the cluster refuses a record (rule D29), only that record is dropped. The rest of a full sync still counts.
+ *
+ * A lab's link faults act in the sender's sockets. A member doesn't always know who has opened an incoming stream. So
+ * its reply to a full sync can get through a link that is cut in one direction.
  */
 import { assert } from '../base/errors/assert.ts';
 import type { Core } from '../base/cores/core.ts';

@@ -101,7 +101,7 @@ export function drawSkew(random: Random): ClockSkew {
   };
 }
 
-/** The longest time that a member can be suspect in a cluster of this size (gossip.md#the-life-of-a-failure). */
+/** The longest time that a member can be suspect in a cluster of this size (membership.md#the-life-of-a-failure). */
 export function suspicionMaxMs(members: number): number {
   return members <= 3 ? 4_000 : 24_000;
 }

@@ -2,6 +2,9 @@
  * Keeps the undelivered events of a script's handlers with the right handler across an edit (rule D18). Such an
  * *inline* handler is named after its position in the script, which an edit can change. Its backlog must move with it,
  * or old events would reach another handler's receiver, or its own after newer ones.
+ *
+ * An inline handler keeps its backlog when an edit moves it within the script, and the owners still know those events
+ * by its former ID. If its options are gone, the backlog goes to a new handler of its kind, never to an unchanged one.
  */
 import type { HandlerSpec } from '../model/event.ts';
 import type { StepContext } from '../step/state.ts';

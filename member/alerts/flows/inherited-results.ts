@@ -2,6 +2,11 @@
  * Gives a script's handlers the records of what was done before the script was edited, or before its handlers were
  * shared. A level that a receiver lacks is then still reported, and is sent again (rules D13 and D18).
  * `history/receiver-results.ts` says which handler gets which record.
+ *
+ * A script's results name their receiver, by a digest of the handler's options. Why: its ID is only a position. After
+ * an edit, a result goes to the handlers with that digest. If there is none, an acceptance is dropped, and a failure or
+ * an event that was still waiting goes to every handler of its kind. Each then gets the level, unless its own
+ * acceptance is on record. Why: a needless copy is harmless, and a wrong guess loses a page.
  */
 import { shownTopic, withoutHandlersHash } from '../../base/rules/script-topic.ts';
 import { inScriptTopic, specsOf } from '../history/late-results.ts';

@@ -1,6 +1,10 @@
 /**
  * Compares a group's present alerts with those of its last message (rule D39). `Grouping` asks here whether anything
  * has changed that is worth a message, and whether that message is too urgent to wait for the group's interval.
+ *
+ * Stale alerts (rule D35) are marked on the roster after 5 s, or 30 s after a start. Only new data makes them live
+ * again. Why: a task that reloads can end nothing for a moment, and a task that has restarted takes every host for
+ * alive. A group is sent at once when the worst level of its *live* alerts rises.
  */
 import type { Level } from '../model/publication.ts';
 import { areAllStale, isAbove, isLive, worstLevel, type Listed } from '../model/roster.ts';

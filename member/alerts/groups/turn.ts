@@ -2,6 +2,13 @@
  * Says how long this member waits before it publishes a group's event (rule D39). Every owner of the source topic
  * computes the same groups. So a later owner leaves a due event to those before it, and one that may lack alerts waits
  * until it has caught up.
+ *
+ * In a cluster, an OK waits until the group has been clear for a tenth of the delay. Why: one write may end an alert
+ * and open another, and the two reach the owner in different calls.
+ *
+ * An owner that may be behind sends no OK. It may be behind until it has synced after a start, and while it catches up
+ * after a pause or lost contact. It sends other levels after one further delay, and at least 5 s. If nobody answers, it
+ * stops waiting as in rule D38. So a lone survivor, like one side of a split, may end a group too early.
  */
 import type { Millis } from '../../base/time/deadline.ts';
 import { catchUpPatienceMs } from '../peers/catching-up.ts';

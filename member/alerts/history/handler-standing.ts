@@ -2,6 +2,10 @@
  * Says whether each handler has the level that an alert has now, whatever came between (rule D42). For example, a
  * handler that has refused a CRITICAL is still behind after the alert was silenced and came back. The list of firing
  * alerts, the on-call page, the app and *Send again* all go by this.
+ *
+ * A handler is behind if its last attempt at the alert's current level has failed. Beside an alert's last change, each
+ * member remembers the attempts that no later one has outdated. Why: a host that flaps while it is held back makes
+ * changes that no handler tries.
  */
 import { lastResults, type Change, type HandlerResult } from '../model/notes.ts';
 

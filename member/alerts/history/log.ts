@@ -3,6 +3,12 @@
  * the step that made them. When enough have come together they become one *block*, which is read only by a search.
  * Memory holds the tail, and a summary of each block. The oldest blocks are deleted when they expire or the log is
  * full.
+ *
+ * 128 notes make one block in the store. Memory holds only each block's times and a Bloom filter of its names, so a
+ * search reads few blocks. For patterns, the store has a short list of each block's names. A search stops when its
+ * client leaves. The oldest block goes when all its notes are 30 days old, or when the blocks take four fifths of
+ * `history-size-mb`. The rest is left for the gaps in the store's file. A note keeps the first 1,000 characters of a
+ * message or an error, and no fields. While the disk is full, 500 blocks wait in memory, and later ones are lost.
  */
 import type { JsonValue, ReadRow, StoreRows } from '../../base/cores/store.ts';
 import { utf8Length } from '../../base/bytes/utf8.ts';

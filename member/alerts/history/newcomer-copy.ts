@@ -2,6 +2,11 @@
  * Keeps track of how far a new member has copied the history from the others (rule D42). It copies from the newest
  * entry back, so it always knows from when its own history is complete. `runtime/history/history-copier.ts` fetches the
  * pages, and this file stores them.
+ *
+ * A new member copies the history, newest first, until its own size limit is reached. If no member that answers has it
+ * all, a search says from when it is complete. It first gives the others the sends among its own last 1,000 entries
+ * from before it joined. `member remove` waits up to 8 s for the others to copy what only that member has, and then
+ * refuses. A member that is down is removed at once.
  */
 import type { Change, Note, Position } from '../model/notes.ts';
 import type { StepContext } from '../step/state.ts';

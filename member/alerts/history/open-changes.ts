@@ -2,6 +2,9 @@
  * Keeps the last change of each open alert in memory, with all that is known about it (rule D42). Its repeats are
  * counted here, and the list of firing alerts reads its results. The rows are written once a minute. After a crash, the
  * notes since then are read again.
+ *
+ * The member that handles a repeat counts it. A count is also saved at a stop, and passed on when the level changes. A
+ * crash can lose a minute of it, and a lost disk all of it.
  */
 import { shownTopic } from '../../base/rules/script-topic.ts';
 import type { StoreRows } from '../../base/cores/store.ts';

@@ -2,6 +2,9 @@
  * Decides whether an event is still news, as the table of rule D16 does. Several members publish the same alert, and
  * their events reach an owner in any order. So the owner compares each with the *head*, the last event of its source
  * that was not dropped. This file keeps no state, and `deduplication-facts.ts` gathers what it needs.
+ *
+ * A store from before format 4 may hold waiting events that have no place. They are ordered by their time, and only
+ * those of nodes with `stateChangesOnly()` are dropped.
  */
 import { levelRank } from '../model/level.ts';
 import type { Publication } from '../model/publication.ts';

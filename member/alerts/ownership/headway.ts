@@ -2,6 +2,13 @@
  * An owner that works through a long queue keeps its turn (rule D18). Its completions show that it does, so the others
  * need not ask about each event, which would slow it down. They ask as usual about an event that it has passed over,
  * and about all of them once its completions stop.
+ *
+ * Nobody asks about an event while an owner is on its way to it. That owner has completed an earlier event of the topic
+ * within the last half delay, and all its handlers are getting through. A question does not time out while the owner
+ * answers earlier ones, for up to six delays. One call carries up to 4,000 completions, so that the reports keep up
+ * with the sending. Why: in a storm, the questions would slow the owner down until it looked dead. For the same reason,
+ * a task with alerts takes a write 250 rows at a time, and an ended silence releases 100 alerts at a time. The member
+ * answers calls in between.
  */
 import type { Millis } from '../../base/time/deadline.ts';
 import type { MemberId } from '../../base/cluster/ids.ts';

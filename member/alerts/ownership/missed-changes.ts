@@ -3,6 +3,8 @@
  * only another member's copy of a change that was sent. The complete events before and after it tell the two apart.
  *
  * Late events are collected for a few seconds. Each missed change then gets a note in the history, and an observation.
+ *
+ * A change was *missed* if a handler's receiver had another level at its time, and doesn't hear its level next.
  */
 import type { HandlerQueue } from '../delivery/delivery.ts';
 import { judgeMatch } from '../delivery/handler-match.ts';

@@ -1,6 +1,9 @@
 /**
  * Tells whether two events with one ID come from different rules (rule D54). Each alert node is a rule. An event numbers
  * its node only within its topic, so across topics the running task is asked. It changes nothing.
+ *
+ * A node that doesn't run on this member counts only if its task or its number differs. It may be the same node before
+ * an edit, and an OK must not wait for itself.
  */
 import { sourceOf } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';

@@ -2,6 +2,8 @@
  * Tells a level that members send again by themselves from one that a person has asked for, and says when an owner must
  * drop it (rule D18). Dropping loses nothing: the history keeps the refusal, so the level is published again while it
  * is true. `flows/sending-again.ts` and `shared-deliveries.ts` call it.
+ *
+ * If a resent event fails, the alert's next event replaces it. Why: it lacks most fields, and may fail for that reason.
  */
 import type { Delivery } from '../delivery/delivery.ts';
 import { resultsOf } from '../history/open-changes.ts';

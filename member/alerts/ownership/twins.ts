@@ -2,6 +2,13 @@
  * Finds out whether a *twin* of an event has been sent (rule D15). Twins are the same evaluation, published by several
  * members. Usually they have the same key. If the members have given them different places, their keys differ, and only
  * this index connects them.
+ *
+ * Twins that a `publish` handler forwards are one event only if they have the same place (rule D16). Why: after a
+ * split, the first topic may send both, with an OK between them. A sent twin does not count if a point from the future
+ * has placed a lower level far after it, even if that level still waits to be sent. Why: after a split, that OK may
+ * have followed the twin, and would stay.
+ *
+ * A member remembers its ordinals for an hour. If they would fill a tenth of the memory, it forgets the oldest.
  */
 import { twinKeyOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';

@@ -1,6 +1,11 @@
 /**
  * Lets every member know each waiting OK of a shared event (rule D54). Whoever sends the ID's next page can then put the
  * OK before it, and another member takes over if the keeper is dead. Only the handler's ID travels, not its options.
+ *
+ * Every member knows a waiting OK. The member that would have sent it is its *keeper*, and has it on disk. The others
+ * get a copy with the completions, keep it in memory, and get it again at each sync. Why: any of them may send the ID's
+ * next event. If the keeper is dead, the living member with the lowest ID takes its place. An OK of a handler that each
+ * member runs for itself has no copies.
  */
 import type { MemberId } from '../../base/cluster/ids.ts';
 import {

@@ -1,4 +1,11 @@
-/** Says what one rule's OK does at a receiver to another rule's alert with the same ID (rule D54). */
+/**
+ * Says what one rule's OK does at a receiver to another rule's alert with the same ID (rule D54).
+ *
+ * A chat or a mail gets an OK at once, unless its message begins with `ID is OK`. Why: the rule's own words are true
+ * there.
+ *
+ * Alerta, and a handler with a template in its options, get it at once too. Why: they may keep the rules apart.
+ */
 import type { HandlerSpec } from '../model/event.ts';
 import type { Publication } from '../model/publication.ts';
 

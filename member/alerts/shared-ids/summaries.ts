@@ -1,6 +1,11 @@
 /**
  * Keeps the summary of an `aggregate` handler from ending while some of its alerts last (rule D54). All of them share the
  * summary's ID at the receiver. `sending/aggregating.ts` calls it at the end of each interval.
+ *
+ * A summary with only recoveries gets the highest level that a rule still holds in the topic, but none above the last
+ * summary's. It says so in its details, and by these every owner knows that an OK is owed. The next summary with a new
+ * fault counts as a change. Each handler but a chat's gets that OK right before it, if its `match` selects one. If the
+ * last holder goes without an event, a summary with no events brings the OK.
  */
 import { never, type Millis } from '../../base/time/deadline.ts';
 import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';

@@ -3,6 +3,12 @@
  * only the one delivery waits. No other level ever waits.
  *
  * `waitForHolder` is asked before each delivery. `leading.ts` and `review.ts` end a wait in other ways.
+ *
+ * If the holder has another level than the receiver, that level is sent once, within three seconds. It has no data, so
+ * it yields to the ID's next event if it fails.
+ *
+ * After a holder's repeat, or a page that it didn't precede, the OK leaves the disk, and is not sent before that page
+ * has ended. Why: it would end the newer page.
  */
 import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';
 import { waitingOksOf } from '../delivery/waiting-oks.ts';

@@ -4,6 +4,12 @@
  *
  * So it keeps those states until its first sync, and compares them with the cluster's. If they differ, it sends the
  * cluster's level again, or hands its open alert over to the cluster.
+ *
+ * What a newcomer has sent alone is compared with the cluster's states after the join. Where the levels differ, it
+ * sends the cluster's level again, as a correction (rule D31). But an OK must be newer than the alert that it has sent.
+ * Otherwise it publishes that alert, even under a silence, so that the cluster ends it. A forwarded alert is left to
+ * its `publish` handler, unless it is silenced in the target topic. The comparison waits while another level is
+ * pending.
  */
 import { handlersOf } from '../delivery/handler-set.ts';
 import type { DeliveryState } from '../delivery/state.ts';

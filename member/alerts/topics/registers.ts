@@ -2,6 +2,9 @@
  * Holds the states of a topic's alerts, and keeps that cheap. Recovered alerts pile up, for example when containers
  * come and go, and are rarely looked at again. So most of them are *shelved*: memory keeps only an outline, and the
  * rest is read from the store when somebody asks for it.
+ *
+ * A member keeps only its 2,000 newest recoveries in memory whole. Of the older ones it keeps about 200 bytes each, and
+ * reads the rest from its store when somebody asks for it.
  */
 import { present } from '../../base/errors/assert.ts';
 import type { Millis } from '../../base/time/deadline.ts';

@@ -1,4 +1,13 @@
-/** Whom each alert node reaches at its highest level, and whether a change has taken that away. */
+/**
+ * Whom each alert node reaches at its highest level, and whether a change has taken that away.
+ *
+ * - The loss is certain if nobody is left, or only a chat in place of a pager. If other receivers are left and a role
+ *   is unknown, the verdict is `at-risk` without an alert.
+ * - A lost chat counts only if the task then reaches nobody. In a task that also has a critical node, an unknown
+ *   receiver of a node that only warns counts as a chat.
+ * - If you edit a node's topic, its highest level or the pager in its script, the member learns the node again. That
+ *   doesn't excuse a topic that leads to nobody, such as a misspelt one.
+ */
 import { grouped } from '../../base/values/grouped.ts';
 import type { AlertLevel, KnownOutline, OutlinedAlert } from './outline.ts';
 import { isSending, roleRank, type Role, type Route, type SendingRoute } from './route.ts';

@@ -1,6 +1,17 @@
 /**
  * Learns how often data reaches a node, and says when it has stopped. Times count only while the task runs, so a stopped
  * member or a step of the clock adds none. `arrival-stats.nightly.test.ts` measures the false alarms.
+ *
+ * A node is `quiet` after two and a half of its recent pauses, and at least half a minute. It is `blind` after three
+ * times its longest usual pause, and at least five minutes. Before a node can be `blind`, it needs 25 hours of data
+ * during which it said OK. If its data has pauses of over 15 minutes, it needs eight days, and six such pauses. Until
+ * then, a measurement that stops looks like a job that has ended, and is only a note.
+ *
+ * The time in which a task doesn't run is not counted, and outages are not learned. What a member has learned outlasts
+ * a restart. After an edit above the alert node, the member expects data as before, so it notices a wrong filter. It
+ * begins to learn again with the first point that passes, so it learns nothing while no point does. If you meant the
+ * data to be rare, call that intended. A new timetable, such as a first weekend without data, can make a rule `blind`
+ * until the member has learned it.
  */
 import type { Millis } from '../../base/time/deadline.ts';
 

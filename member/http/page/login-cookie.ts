@@ -1,4 +1,12 @@
-/** The cookie of a login (rule D44). It is encrypted, and only the members of the cluster can read it. */
+/**
+ * The cookie of a login (rule D44). It is encrypted, and only the members of the cluster can read it.
+ *
+ * Members have their own users, and the same password has another hash on each. At the login, a member hashes the
+ * password with every member's salt, and puts a digest of each result into the cookie. A member accepts the cookie only
+ * if the digest of its own hash is there. Neither the cookie nor a backup has a salt, so they can't even confirm a
+ * guess. The cookie also holds the name, the time and the name's mark, which show whether the login has ended (rule
+ * D27). It is encrypted with a secret that is derived from the cluster's key (rule D28).
+ */
 import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:crypto';
 import { jsonObject } from '../../io/documents/json-object.ts';
 import { digestIn } from '../../services/users/bcrypt.ts';

@@ -1,4 +1,4 @@
-/** `/cluster/carried-alerts`: takes the open alerts of the server that this member replaces (app-routes.md). */
+/** `/cluster/carried-alerts`: takes the open alerts of the server that this member replaces (verdict.md#routes-for-the-app). */
 import { carryOrder, type CarryOrder, type CarryResult } from '../../api/carried-alerts.ts';
 import { basePath, carriedAlertsPath } from '../../api/paths.ts';
 import type { carryResult } from '../../api/routes/cluster.ts';

@@ -1,4 +1,4 @@
-/** `/cluster/intended`: says that what some tasks lack is meant to be missing (app-routes.md). */
+/** `/cluster/intended`: says that what some tasks lack is meant to be missing (verdict.md#routes-for-the-app). */
 import { basePath, intendedPath } from '../../api/paths.ts';
 import type { Sent } from '../../api/routes/route.ts';
 import type { intentionAnswer, Intention } from '../../api/task-health.ts';

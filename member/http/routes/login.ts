@@ -1,4 +1,4 @@
-/** Tells callers what their login may do, so that a window can say so before they try (users-and-logins.md#who-may-call). */
+/** Tells callers what their login may do, so that a window can say so before they try (users.md#who-may-call). */
 import type { LoginReport } from '../../api/login.ts';
 import { basePath, loginPath, silencesPath } from '../../api/paths.ts';
 import { quickJson } from '../exchange.ts';

@@ -5,6 +5,14 @@
  * Telegraf appends newer lines, and a full buffer loses the oldest ones.
  *
  * Other writers are left alone, because a person who writes one file twice expects its alerts twice.
+ *
+ * A sender is the database, the policy and the first line's `host`. The user agent must be Telegraf's default, or
+ * `telegraf`. What is dropped depends on the previous write:
+ *
+ * - Telegraf hung up before the answer: all repeated lines are dropped.
+ * - It was answered, and most of its lines are repeated: the answer may have been lost. The lines that have their
+ *   series' newest time are kept, and the older ones dropped.
+ * - It was answered, and at most half of its lines are repeated: they are kept.
  */
 import { textOf } from '../../base/bytes/utf8.ts';
 import { backslash, comma, isDigit, minus, newline, space } from './bytes.ts';

@@ -1,4 +1,4 @@
-/** Reads a request's credentials (users-and-logins.md#who-may-call). They are verified in `admission.ts`. */
+/** Reads a request's credentials (users.md#who-may-call). They are verified in `admission.ts`. */
 import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { Query } from '../network/query.ts';
 import { readBasic } from '../network/basic-auth.ts';

@@ -1,6 +1,6 @@
 /**
  * Bearer tokens: JSON Web Tokens signed with HMAC and the shared secret. Any other algorithm is rejected
- * (users-and-logins.md#who-may-call).
+ * (users.md#who-may-call).
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { err, ok, type Result } from '../../base/errors/result.ts';

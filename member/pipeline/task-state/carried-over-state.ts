@@ -4,6 +4,12 @@
  *
  * `live-run.ts` calls both sides. The run that stops leaves its nodes in memory, and the next run goes on with their
  * state and their table of groups. Nothing of this is written to disk.
+ *
+ * The task must run again within ten seconds. The carried state covers windows, joins without `on()`, `derivative`,
+ * `difference`, `elapsed`, `movingAverage`, `cumulativeSum`, `sample`, and the running totals in `eval`, `where` and an
+ * alert's levels. The state lacks only the points of that pause. A reload without an edit resets it. So does any edit
+ * if the node holds the counts of `stats`, or has got half-joined points as the task stopped. A shifted join passes on
+ * no such points.
  */
 import type { Dbrp } from '../task-types.ts';
 import type { GroupTable } from '../engine/groups.ts';

@@ -2,6 +2,16 @@
  * One node's part of a task's saved state: which of its groups have changed, and when they must be saved (rule D32).
  * `RunMemory` creates it. The node calls `restore` at its start, and then reports each change with `touch`, `defer` or
  * `saveNow`. A `group` is the group's number in this run.
+ *
+ * A `changeDetect` that feeds only `derivative` is saved only with an event of its group, and when the task stops.
+ *
+ * Healthy groups have state too, so `stateDuration`, `stateCount` and `changeDetect` save 64 groups in one *page*. An
+ * event saves only its own group, in a row that overrides the page until that is next written. A damaged page is
+ * dropped, and the log says so. Its groups begin anew, and the node warms up, so their alerts don't end falsely.
+ *
+ * A count that the script only compares with numbers is saved until it has passed the highest of them. After that, it
+ * is saved only with an event of its group, and when the task stops. A crash then leaves a lower count, which gives the
+ * same levels. Why: a healthy fleet would write to the disk with every point.
  */
 import type { JsonValue } from '../../base/cores/store.ts';
 import { GroupSet } from '../engine/group-set.ts';

@@ -6,6 +6,15 @@
  * `live-run.ts` creates one `WarmUp` for each run. Each node with state gets a `WarmUpProgress`, and each node gets a
  * `NodeWarmUp`, which combines all progress above it. A `time` is the data's time, in seconds since 1970. Names that
  * end in `Ms` are of the monotonic clock.
+ *
+ * A *shifted join* compares each point with an earlier one, as Chronograf's relative rules do. After missed data, it
+ * drops each row that `fill` would complete only because of that gap. A row with two real sides is as warm as its
+ * inputs, and a task's first run fills as the original does. The rule counts as warming up for the length of its shift,
+ * but `/ready` never waits for a shift. Why: a zero in place of the past would page for every host.
+ *
+ * A gap comes round again after the shift. Unless a copy has closed it, a rule with windows above or below the join is
+ * then cold once more, for the gap and their periods. Counted windows, `movingAverage` and running totals add 15
+ * minutes each.
  */
 import type { Millis } from '../../base/time/deadline.ts';
 import type { PipelineNode } from '../graph/node.ts';

@@ -2,6 +2,8 @@
  * Keeps a member from taking its own stall for the others' silence (rule D33). A process that runs again handles its
  * timers before its sockets, so a question times out although the answer has arrived. Many callers take silence for
  * consent. Times are of the monotonic clock.
+ *
+ * A question that fails over 100 ms after its timeout is asked again for up to 2 s, at most twice.
  */
 import type { Millis } from '../../base/time/deadline.ts';
 import type { ClockPort } from '../ports.ts';

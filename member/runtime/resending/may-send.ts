@@ -2,6 +2,22 @@
  * Says whether a refused level may be sent again right now: it is still true, and somebody still wants to hear it (rule
  * D18). *Send again* passes silences, inhibitors and the `match`, because a person has asked for it. So `Resender` asks
  * here first. It changes nothing.
+ *
+ * A page is held back by a silence, an acknowledgement, an inhibitor, a `match` that no longer selects it, and a task
+ * that doesn't run.
+ *
+ * Any level is held back while another rule has its ID at a higher level, for a handler of the same kind (rule D54).
+ * Why: a late WARNING or OK would undo that page.
+ *
+ * A member sends none for 15 s after its start, while it catches up, or while it reaches fewer than half of the
+ * members. Why: the alert may be over.
+ *
+ * After a stall, it sends no level that was refused before, until it has reached another member or its own new data
+ * shows that level. Until then, it also drops those that it holds as an owner.
+ *
+ * For a script's handler that each member runs for itself, such as `.log()` or any with `share-script-handlers =
+ * false`, it asks the others first, and sends no level that their newer data contradicts. Why: it doesn't hear what
+ * they send, and its old OK would end their page.
  */
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import { levelRank } from '../../alerts/model/level.ts';

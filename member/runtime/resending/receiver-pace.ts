@@ -2,6 +2,13 @@
  * Decides how many refused levels one receiver gets again, and which (rule D18). While it refuses, it gets one *probe*
  * at a time, however many handlers send to it. Each event that it accepts releases two more levels. `Resender` keeps one
  * for each receiver, and calls it once a second. Times are of the monotonic clock, unless their name says otherwise.
+ *
+ * One probe for each receiver. Handlers with the same destination, recipients, headers and body share it. Probes are a
+ * third of the newest refused change's age apart, from 10 s to 5 min. The level with the fewest attempts goes first,
+ * and then the highest.
+ *
+ * Each acceptance releases two more levels, up to 250 a second. Why: new alerts must not wait behind old ones. A new
+ * refusal of an address or a login speaks for the levels that were refused before it.
  */
 import type { Delivery, HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import type { AlertsState } from '../../alerts/state.ts';

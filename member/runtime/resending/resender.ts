@@ -4,6 +4,9 @@
  * nothing is refused, it has no timer and knows no handler.
  *
  * It stores nothing. Its times are of the monotonic clock, unless their name says otherwise.
+ *
+ * Every member publishes the level, as with *Send again*. They name the same refusal, so their events are twins. An
+ * owner drops it if the handler has got the level meanwhile.
  */
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';

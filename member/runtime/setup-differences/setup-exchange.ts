@@ -5,6 +5,13 @@
  * Each setup has a version. A call both announces the caller's version and fetches the other's setup, so members make
  * no call while nothing changes. Digests may cover secrets, so they are *keyed* with the caller's random key before
  * they are sent.
+ *
+ * A member calls the others when its setup has changed, when it has started, and for a login to the page. The call
+ * announces its version and fetches theirs. While nothing changes, there are no calls. It compares when they have
+ * answered, or after 2 s. Why: they may have made the same change.
+ *
+ * Digests are keyed. The caller sends a random key, which it makes at each start. Why: a digest that leaks must not
+ * help to guess a password. The cluster's key would make all digests differ during a rotation.
  */
 import type { MemberId } from '../../base/cluster/ids.ts';
 import { remembered } from '../../base/values/remembered.ts';

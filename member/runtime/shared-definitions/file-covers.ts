@@ -4,6 +4,13 @@
  *
  * Each member lists what its files cover, in a row of the cluster's table. An entry that every member covers belongs to
  * the files, and is deleted from the table. Otherwise it would return when the files go.
+ *
+ * A `[load]` file only covers an entry. When the file goes, the entry is taken again, with no deletion in between. Each
+ * member lists the versions that it covers in `/covers/MEMBER`. An entry that all members cover gets a tombstone, while
+ * all are alive. Why: it would otherwise return when the rule is retired by removing its files. A cover counts only
+ * while the cluster has as many members as when it began. Why: replacing the only member without a file must not retire
+ * the rule. A list from before a member's return counts only after 30 s. Why: the member may have lost a file while it
+ * was down, and must first read its folder.
  */
 import { coversPrefix, isTombstone, type TableEntry } from '../../cluster/table-entry.ts';
 import type { SharingMember } from './sharing-member.ts';

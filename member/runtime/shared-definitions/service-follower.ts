@@ -4,6 +4,18 @@
  *
  * After each change of the table, `follow` compares every element with its entry, and applies the entries that this
  * member can use. For the others it keeps what it has, and records a *finding* that says why.
+ *
+ * An entry has the saving member's whole override, and the names of the options that were deleted. Other options stay
+ * as each member has them. A removal is a row, so it is never dropped.
+ *
+ * MQTT's `client-id` and whatever `intended-differences` names are neither sent nor taken. A member remembers them
+ * while their element is removed.
+ *
+ * Following is repeatable. At each start and change, a member lays every entry over its own file. If it can't use one,
+ * it keeps what it has, warns, and tries again every 5 s. With a full disk, it follows in memory.
+ *
+ * A local save is marked with the stamp of the entry that the member had, and only a later entry replaces it. Why: a
+ * key that was saved while the option was off must not lose to an older one.
  */
 import type { Millis } from '../../base/time/deadline.ts';
 import { digest } from '../../base/bytes/digest.ts';

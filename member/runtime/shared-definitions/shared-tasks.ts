@@ -4,6 +4,18 @@
  *
  * This is the entry for shared tasks. `plan-saves.ts` makes the saves, `TaskTable` writes them, and `CatalogFollower`
  * applies them.
+ *
+ * An entry has the whole definition, the status, and a token that changes whenever a save starts the task. So a member
+ * that has missed a disabling and an enabling still reloads. A renaming is a tombstone and a new entry. A template's
+ * save writes its tasks too. Errors are never shared: a member that can't start a version stops the old one, and
+ * reports the error.
+ *
+ * The answer comes when the save is stored and applied here, and the living members have applied it or a second has
+ * passed. Creating what exists with the same content succeeds.
+ *
+ * A member that reaches fewer than half of the members refuses saves. It still enables a task, with the earliest stamp
+ * that follows the version it has. Why: Chronograf saves by disabling and enabling, so a refusal would leave the rule
+ * off. With a later stamp, the enabling would undo what the others have saved or deleted meanwhile.
  */
 import type { SharedTasksView } from '../../api/shared-tasks.ts';
 import { err, ok, type Result } from '../../base/errors/result.ts';

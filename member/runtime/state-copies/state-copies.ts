@@ -5,6 +5,20 @@
  *
  * This is the folder's entry, and `LiveTasks` calls it. `CopyRequester` fetches the copies, and `CopyDonor` answers
  * other members. Times are of the monotonic clock.
+ *
+ * A wrong copy is worse than none. A group whose points don't certainly continue the copy stays cold, and is asked for
+ * again for up to five minutes. If a later point casts doubt on the copy, as a resent backlog can, the task is cold
+ * again and takes another. A copy is also refused while it is behind what the task held before a gap. Only the totals
+ * of `count()`, `sigma()` and `spread()` may be off, by the points that were on their way.
+ *
+ * If Telegraf feeds the task, a copy from its first 30 s is taken again after them. After a start or a join, `/ready`
+ * waits for that second copy. Why: the requester may have accepted a point before its restart that the donor still
+ * lacked. The first copy keeps the state alive if the donor is stopped next. A time window keeps those of its points of
+ * the last two minutes that come after the second copy's last point of their series. Why only those: a point without a
+ * timestamp has another time on each member.
+ *
+ * `/ready` waits for a copy for at most a minute after the task has started, and only while a living member may give
+ * one. Beyond that, it waits for windows and totals as a standalone member does, and never for a shift.
  */
 import type { Source } from '../../alerts/publishing/opinions.ts';
 import type { Millis } from '../../base/time/deadline.ts';

@@ -1,6 +1,19 @@
 /**
  * Keeps what has ended for each name, shares it with the other members, and applies it to this member's users (rule
  * D27). The rows are in the store, so a backup has them too.
+ *
+ * For each name, the members share a time of removal, a mark that ends all logins to the page, and the latest 64 logins
+ * that were ended one by one. Older ones then count as ended too. A merge takes the larger values, so its order doesn't
+ * matter.
+ *
+ * - An entry counts only if it was added after its name's last removal. A removal is later than every entry that its
+ *   member knows, and a new entry is later than every removal that its member knows. So clocks matter only between
+ *   members that have had no contact.
+ * - Only `DELETE /users/NAME?members=all` is a shared removal. Why: a script that removes and adds a user on each
+ *   member in turn must keep working.
+ * - A starting member with logins exchanges setups before it serves requests, and waits for up to 3 s.
+ * - What has ended in another cluster stays on the member that brings it. Why: a newcomer must not remove the cluster's
+ *   admin.
  */
 import { createHash } from 'node:crypto';
 import { matchesAny } from '../../base/cluster/placement.ts';

@@ -1,4 +1,11 @@
-/** A member that checks logins and has no users copies those of the cluster, once, when it joins (rule D27). */
+/**
+ * A member that checks logins and has no users copies those of the cluster, once, when it joins (rule D27).
+ *
+ * The newcomer asks every other member, because one that is away may know of a removal. It takes the users that all
+ * members with users have, with the same permissions and password ID. Hashes go only to a member whose own setup lists
+ * no users, and from there only into its users file. A managed file, a declared difference and a meta service are left
+ * alone. While it has no users and the others have some, `/ready` fails. Its page answers 502, so that a proxy goes on.
+ */
 import { errorText } from '../../base/errors/error-text.ts';
 import type { MemberId } from '../../base/cluster/ids.ts';
 import { matchesAny } from '../../base/cluster/placement.ts';

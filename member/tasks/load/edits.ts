@@ -1,6 +1,24 @@
 /**
  * Decides whether a change through the API has outdated a `[load]` file (rule D52). Such a file is skipped, at a start
  * and at a reload. In every other case the file wins.
+ *
+ * A member stores the digest of each file that it has applied, and of what the file has defined. A file without a
+ * digest counts as changed. Why: an upgrade may bring new files. A handler's digest is stored only once its change no
+ * longer waits for an owner (rule D24).
+ *
+ * Each change of a loaded task or template stores the state that it leaves. Any other state is no edit. Why: after
+ * going back, an earlier release may have loaded another file.
+ *
+ * An edit that has failed to run gives way to the file. So does a template's edit that one of its enabled tasks doesn't
+ * run. A deleted template comes back. Why: the files of its tasks need it.
+ *
+ * A handler's entry lists the definitions that the API has replaced or deleted: the first, and the latest 15. A change
+ * by a file empties the list. While the list is empty, the last file loaded wins. Why: a reload must repair what
+ * another member's file has written.
+ *
+ * A member that has never applied a handler's file skips it at its start if the list has its definition. Such a handler
+ * is also set aside when the member joins (rule D9). Any other file wins. Why: wiped members must be able to roll out a
+ * file.
  */
 import { declaresDatabases } from '../../base/rules/dbrp-statement.ts';
 import { digest } from '../../base/bytes/digest.ts';

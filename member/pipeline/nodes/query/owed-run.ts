@@ -1,6 +1,9 @@
 /**
  * Finds the last run that was due while a standalone member was down (rule D47). That run is *owed* until the query's machine
  * gives it a last chance. In a cluster, the other members have made it. Times are in nanoseconds since 1970.
+ *
+ * After a crash, a rule gets that chance only if its runs are at least five minutes apart. Other rules save their
+ * schedule only when they stop, to spare the disk.
  */
 import type { PipelineEnvironment } from '../../environment.ts';
 import type { QueryTimer } from './query-timer.ts';

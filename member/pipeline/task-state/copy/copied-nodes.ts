@@ -4,6 +4,11 @@
  *
  * State is copied group by group. The requester then replays its own newest points of that group through the copied
  * nodes. So every node between two copied ones must keep each point in its group, and must have no other effect.
+ *
+ * In stream tasks, these are copied: `window`, a `join` of points, `derivative`, `difference`, `elapsed`,
+ * `movingAverage`, `cumulativeSum`, `sample`, `stateDuration` and `stateCount`, and `changeDetect` above another copied
+ * node. The totals of `count()`, `sigma()` and `spread()` in `eval`, `where` and an alert's levels are copied in batch
+ * tasks too.
  */
 import type { Dbrp, TaskType } from '../../task-types.ts';
 import type { Edge, Machine } from '../../engine/machine.ts';

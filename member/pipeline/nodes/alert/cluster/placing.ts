@@ -1,4 +1,13 @@
-/** Chooses the place of an evaluation's event (rule D16). The owners drop an event whose place is not after the head's. */
+/**
+ * Chooses the place of an evaluation's event (rule D16). The owners drop an event whose place is not after the head's.
+ *
+ * A node that has taken its level from the topic takes that event's place too, once it evaluates the same data. Why:
+ * after a wrong clock, its next change would be late.
+ *
+ * A node whose alert the other members have ended without it gives its own OK the place of theirs, so the owners drop
+ * it. A higher level gets a place of its own. Why: a rolling restart must not repeat OKs, but a repeated CRITICAL may
+ * restore a page.
+ */
 import type { SeenState } from '../../../../alerts/ownership/seen.ts';
 import type { Head } from '../../../../alerts/publishing/decision.ts';
 import { overrules } from '../../../../alerts/publishing/head-position.ts';

@@ -1,6 +1,9 @@
 /**
  * Finds the level on which a group starts (rule D32). A group that the task remembers goes on from its saved state. Any
  * other starts on the level that its ID has in the node's topics, so an alert that goes on doesn't page again.
+ *
+ * A new group may take its level from an event that the same node has published on a faster member. The handlers in
+ * this member's script then get that level with the group's first evaluation that confirms it.
  */
 import { levelOfRank, levelRank } from '../../../../alerts/model/level.ts';
 import type { EventOrigin, EventState } from '../../../../alerts/model/register.ts';

@@ -1,4 +1,17 @@
-/** Says whether a group's results may be wrong, because this member lacks some of their data (rules D32 and D33). */
+/**
+ * Says whether a group's results may be wrong, because this member lacks some of their data (rules D32 and D33).
+ *
+ * After a gap, an alert that depends on state asks before its level changes (rule D33). It does so for its windows'
+ * periods, plus this time after:
+ *
+ * - a gap, or a stall that has held a write up for over two seconds: a minute, and the usual pause between two writes.
+ * - a query's run that has failed, or that a stall or a slow query has skipped: 20 of the query's intervals, and at
+ *   least 15 minutes.
+ *
+ * Only members with the same host set and version of the task can object, if they are not in that time themselves. The
+ * change waits at most 2 s for them. With a reset expression, only a rising level asks. Why: if all members have missed
+ * the data, they would overrule each other's pages.
+ */
 import type { MachineContext } from '../../../engine/machine.ts';
 import { isMisdated } from '../../../engine/misdated.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';

@@ -4,6 +4,18 @@
  *
  * A level that is refused is *held*. A current point drops it. If none comes, it counts after all, because a source that
  * reports only changes would never send that OK again.
+ *
+ * A point is *old* if it is over ten minutes older than its group's newest, and that one was current by the member's
+ * clock. The points that follow it are old too, until they reach the newest.
+ *
+ * A group is protected from its second current point on, and only while its points are at most 7.5 minutes apart. A
+ * restart, a reload or an edit begins that anew.
+ *
+ * Old points count again once no current one has come for two minutes, or for two of the group's intervals if that is
+ * longer. The level of the last old point then counts, even if no further point comes. Why: the host's clock may have
+ * gone back, and a source that reports only changes would not send its OK again.
+ *
+ * Results of windows, `stats` and queries are never old.
  */
 import { never, type Millis } from '../../../../base/time/deadline.ts';
 import { GroupStates } from '../../../engine/group-states.ts';

@@ -1,6 +1,11 @@
 /**
  * After a restart, a gap or an edit, a `stateDuration` or `stateCount` may be too short, and so end an alert whose fault
  * goes on. The alert therefore also judges the point as if their conditions had always held (rule D32).
+ *
+ * Cold `stateDuration` and `stateCount` nodes directly above an alert don't block its recovery. A lower level is judged
+ * twice: as computed, and as if their conditions had always held. The higher result counts, up to the current level. So
+ * a disk at 96% whose critical limit rises to 99 is a WARNING at once. `/ready` waits neither for these nodes nor for
+ * state of two points.
  */
 import type { MachineContext } from '../../../engine/machine.ts';
 import type { StateRun } from '../../../engine/node-state.ts';
