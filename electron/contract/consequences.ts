@@ -131,17 +131,20 @@ const addressOptions: ReadonlySet<string> = new Set([
   'addr',
   'path',
   'prog',
+  'args',
   'workspace',
   'channel',
   'room',
   'chat-id',
   'to',
   'to-templates',
+  'to-field',
   'teams-list',
   'recipients-list',
   'routing-key',
   'service-key',
   'user-key',
+  'app-key',
   'token',
   'cluster',
   'broker-name',
@@ -153,9 +156,14 @@ interface Receiver {
   readonly options?: Readonly<Record<string, unknown>> | null | undefined;
 }
 
-/** Equal for handlers that send to the same place. */
-export function addressOf({ kind, options }: Receiver): string {
-  const address = Object.entries(options ?? {}).filter(([name]) => addressOptions.has(name));
+/** Whether both handlers send to the same place, whatever their other options. */
+export function isSameAddress(a: Receiver, b: Receiver | null | undefined): boolean {
+  return b !== null && b !== undefined && addressOf(a) === addressOf(b);
+}
+
+function addressOf({ kind, options }: Receiver): string {
+  const isSet = (value: unknown): boolean => (Array.isArray(value) ? value.length > 0 : (value ?? '') !== '');
+  const address = Object.entries(options ?? {}).filter(([name, value]) => addressOptions.has(name) && isSet(value));
   return JSON.stringify([kind, address.toSorted(([a], [b]) => (a < b ? -1 : 1))]);
 }
 
@@ -163,7 +171,7 @@ export function addressOf({ kind, options }: Receiver): string {
 function lostScriptReceiver(before: Outlined, after: Outlined): string | undefined {
   const handlersIn = ({ outline }: Outlined) => alertsIn(outline).flatMap(({ handlers }) => handlers);
   const kept = handlersIn(after);
-  const lost = handlersIn(before).find((old) => !kept.some((next) => addressOf(next) === addressOf(old)));
+  const lost = handlersIn(before).find((old) => !kept.some((next) => isSameAddress(next, old)));
   if (lost === undefined || after.outline.known === 'nothing') return undefined;
 
   return kept.some(({ kind }) => kind === lost.kind) ? `its old ${lost.kind} address` : lost.kind;

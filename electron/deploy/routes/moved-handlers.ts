@@ -1,6 +1,6 @@
 /** Which open alerts a topic's handler has sent to an address that it is about to lose. This module has no side effects. */
 import { levelsOfMatch, passesOn } from '../../../member/handlers/routes/routes.ts';
-import { addressOf, type OpenAlert, type Turnover } from '../../contract/consequences.ts';
+import { isSameAddress, type OpenAlert, type Turnover } from '../../contract/consequences.ts';
 import type { HandlerDefinition } from '../server/definitions.ts';
 
 export interface HandlerEdit {
@@ -9,7 +9,7 @@ export interface HandlerEdit {
 }
 
 export function changesAddress({ had, wanted }: HandlerEdit): boolean {
-  return !passesOn(had) && addressOf(had) !== addressOf(wanted);
+  return !passesOn(had) && !isSameAddress(had, wanted);
 }
 
 export function maySend({ topic, match }: HandlerDefinition, alert: OpenAlert): boolean {

@@ -1,8 +1,9 @@
 /** The stages of a rule's change that wait for its receivers. */
+import { isUnavailable } from '../../../member/api/client.ts';
 import { listFiring, sendRefusedAgain } from '../../../member/api/routes/alerts.ts';
 import { giveUpBacklogs } from '../../../member/api/routes/task-past.ts';
 import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
-import type { IntentOf, RuleAlert, RuleFailure } from '../../contract/rule-change.ts';
+import type { IntentOf, RuleAlert, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
 import { failureCause } from '../server/read-failure.ts';
 import { resendMoved } from '../write/moved-alerts.ts';
 import { awaitDelivery, type Delivery, type DeliveryQuestion } from '../write/undelivered.ts';
@@ -88,6 +89,23 @@ async function resendRefused(cluster: RuleCluster, task: string): Promise<void> 
     for (const { topic, handler } of refusals.filter((refusal) => taskOfTopic(refusal.topic) === task))
       await api.send(sendRefusedAgain({ topic, handler }), { commands: [['send-again', '-refused', topic, handler]] });
   }
+}
+
+/** Sends again what a handler's receiver has refused, because the handler's new options may be the cure. */
+export function refusedStages({ topic, id: handler }: RuleHandler): readonly Stage[] {
+  const left = `The alerts that ${handler} could not deliver may not have been sent again. Alerts offers Send again.`;
+
+  const run: Stage['run'] = async ({ cluster, notes }) => {
+    const member = cluster.answering().find((name) => !cluster.isOriginal(name));
+    if (member === undefined) return [];
+
+    const commands = [['send-again', '-refused', topic, handler]];
+    const answer = await cluster.api(member).send(sendRefusedAgain({ topic, handler }), { commands });
+    if (!answer.ok && !isUnavailable(answer.error))
+      notes.push({ text: `${member} has answered: ${failureCause(answer.error)}. ${left}`, isBad: true });
+    return [];
+  };
+  return [{ left, commands: [], run }];
 }
 
 /** Sends the open alerts of these tasks again, once the OKs of the same IDs in their old topics are delivered. */

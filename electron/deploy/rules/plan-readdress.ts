@@ -7,7 +7,7 @@ import { replaceHandler } from '../../../member/api/routes/topics.ts';
 import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { formerSuffix, isFormer, onlyRecoveries } from '../../../member/base/rules/former-handler.ts';
 import { levelsOfMatch } from '../../../member/handlers/routes/routes.ts';
-import { consequenceFinder } from '../../contract/consequences.ts';
+import { consequenceFinder, isSameAddress } from '../../contract/consequences.ts';
 import type { IntentOf, RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
 import { freeName, isSameReceiver, matchFor } from '../../contract/rule-handler.ts';
 import { maySend, movedHandlerFinder } from '../routes/moved-handlers.ts';
@@ -37,7 +37,7 @@ export async function planReaddress(cluster: RuleCluster, intent: Readdress): Pr
 
     // An address that is chosen again would otherwise get each OK twice.
     const isOwnFormer = ({ id }: RuleHandler): boolean => id.startsWith(oldHandler.id + formerSuffix);
-    const chosenAgain = formers.filter(({ handler }) => isOwnFormer(handler) && isSameReceiver(handler, newHandler));
+    const chosenAgain = formers.filter(({ handler }) => isOwnFormer(handler) && isSameAddress(handler, newHandler));
     return [
       ...kept.stages.map((stage) => ({
         ...stage,

@@ -10,7 +10,7 @@ import { topicsIn } from '../../../member/health/routes/outline.ts';
 import { defineWords } from '../../contract/kapacitor-command.ts';
 import type { IntentOf, RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
 import { asFormerHandler, isFormerHandler, isSameReceiver } from '../../contract/rule-handler.ts';
-import { clearReasons } from '../../contract/consequences.ts';
+import { clearReasons, isSameAddress } from '../../contract/consequences.ts';
 import { compileOutline } from '../../watch/outlines.ts';
 import { isSameDefinition } from '../definition.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
@@ -25,7 +25,7 @@ import {
   withRecheck,
   type RuleAlerts,
 } from './alert-stages.ts';
-import { resendStages } from './delivery-stages.ts';
+import { refusedStages, resendStages } from './delivery-stages.ts';
 import {
   deleteStages,
   fetchHandlers,
@@ -66,11 +66,12 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
   if (!inTopics.ok) return inTopics;
 
   // An original can neither send its alerts to the new destination, nor be told to end them.
-  const listsRedirected = isRedirected && cluster.answering().some(cluster.isOriginal);
+  const leavesAddress = isRedirected && oldHandler !== undefined && !isSameAddress(oldHandler, newHandler);
+  const listsRedirected = leavesAddress && cluster.answering().some(cluster.isOriginal);
   const scope = affected ?? (listsRedirected ? { tasks: [id], topics, versions: [...before.values()] } : null);
   const open = scope === null ? noAlerts : await fetchRuleAlerts(cluster, scope);
   const staysAtOld = ({ canClear, topic }: RuleAlert): boolean =>
-    isRedirected && !canClear && topic === oldHandler?.topic;
+    leavesAddress && !canClear && topic === oldHandler.topic;
   const alerts = open.alerts.flatMap((alert) => judged?.leftBehind(alert) ?? (staysAtOld(alert) ? alert : []));
   const isLeftBehind = (alert: RuleAlert): boolean => judged?.leftBehind(alert)?.reason?.isCertain === true;
 
@@ -300,18 +301,22 @@ class Destination {
 
     const formers = this.#inTopics.filter(({ handler }) => isFormerHandler(handler, id));
     // Somebody else may have saved another destination since the page has read it.
-    const present = held.find(({ handler }) => !isSameReceiver(handler, newHandler))?.handler;
+    const present = held.find(({ handler }) => !isSameAddress(handler, newHandler))?.handler;
     const kept = this.#keptCopies(present ?? oldHandler, formers);
     // A destination that is chosen again would otherwise get each OK twice.
-    const chosenAgain = formers.filter(({ handler }) => isSameReceiver(handler, newHandler));
+    const chosenAgain = formers.filter(({ handler }) => isSameAddress(handler, newHandler));
     const replacement =
       newHandler === undefined ? deleteStages(held) : saveStages(onAllMembers(this.#cluster, newHandler)).stages;
+
+    // An address that only gets other options has had the open alerts already, unless it has refused them.
+    const staysPut = newHandler !== undefined && held.length > 0 && isSameAddress(present ?? oldHandler, newHandler);
 
     const targets = { ...this.#intent, staying: [] };
     const stages = [
       ...saveStages(kept).stages,
-      ...this.withReads(replacement),
-      ...this.handOverStages(),
+      ...(staysPut
+        ? [...replacement, ...refusedStages(newHandler)]
+        : [...this.withReads(replacement), ...this.handOverStages()]),
       ...deleteStages(chosenAgain),
       ...retireStages(kept, { targets, isNeededBy: ({ task }) => task === id, isUnknown: false, isOptional: true }),
     ];
@@ -320,7 +325,7 @@ class Destination {
 
   #keptCopies(oldHandler: RuleHandler, formers: readonly MemberHandler[]): readonly MemberHandler[] {
     const { id, newHandler } = this.#intent;
-    if (isSameReceiver(oldHandler, newHandler)) return [];
+    if (isSameAddress(oldHandler, newHandler)) return [];
 
     const takenIds = this.#inTopics.map(({ handler }) => handler.id);
     const copy = formers.find(({ handler }) => isSameReceiver(handler, oldHandler))?.handler;

@@ -1,7 +1,7 @@
 /** Tracks the selected handler and the user's edits to it, and saves them. */
 import { Check, Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import { addressOf } from '../../../electron/contract/consequences.ts';
+import { isSameAddress } from '../../../electron/contract/consequences.ts';
 import { inSequence } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { deleteHandler, saveHandler } from '../../../member/api/routes/topics.ts';
@@ -171,7 +171,7 @@ function useWriting(target: TopicData['member']) {
     saved: HandlerSpec | null,
     handler: HandlerSpec,
   ): Promise<Result<unknown, string | null>> => {
-    if (saved !== null && !passesOn(saved) && addressOf(saved) !== addressOf(handler))
+    if (saved !== null && !passesOn(saved) && !isSameAddress(saved, handler))
       return readdress(cluster, member, saved, handler);
 
     const done = await define({ api, member, address }, saved, handler);

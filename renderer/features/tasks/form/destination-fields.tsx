@@ -1,8 +1,8 @@
 /** Where a rule's alerts go. */
 import { BellOff, Lock, Split } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { handlerIdOf, isSameReceiver } from '../../../../electron/contract/rule-handler.ts';
-import type { HandlerSpec } from '../../../../member/alerts/model/event.ts';
+import { isSameAddress } from '../../../../electron/contract/consequences.ts';
+import { handlerIdOf } from '../../../../electron/contract/rule-handler.ts';
 import type { JsonValue } from '../../../../member/base/cores/store.ts';
 import { listOf } from '../../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../../member/handlers/registry.ts';
@@ -165,10 +165,7 @@ interface DestinationNotesProps extends DestinationProps {
 function DestinationNotes({ of: destination, task, receivers }: DestinationNotesProps): ReactElement {
   const { chosen, handler, saved, topic } = destination;
   const inbox = useHost(({ lab }) => (lab.inbox === null ? null : new URL(lab.inbox).host));
-
-  // With other headers, the same address still gets the alerts.
-  const withoutHeaders = (spec: HandlerSpec | null) => spec && { ...spec, options: { ...spec.options, headers: null } };
-  const isReplaced = saved !== undefined && !isSameReceiver(withoutHeaders(handler), withoutHeaders(saved));
+  const isReplaced = saved !== undefined && !isSameAddress(saved, handler);
 
   return (
     <>
