@@ -525,7 +525,7 @@ test('saves the headers of a webhook, never shows a saved secret, and keeps it t
   enter('Header', 'X-Team', 1);
   enter('Value', `"db" {{ .ID }}`, 1);
   expect(await save()).toEqual({ Authorization: 'Bearer t0p5ecret', 'X-Team': `"db" {{ .ID }}` });
-  expect([field('Value').value, field('Value').placeholder]).toEqual(['', 'saved; type to replace it']);
+  expect([field('Value').value, field('Value').placeholder]).toEqual(['', 'saved; type to replace']);
 
   enter('Value', 'night', 1);
   expect(screen.queryByText(/will stop getting/)).toBeNull();

@@ -20,16 +20,17 @@ export function SecretField({
   ...field
 }: SecretFieldProps): ReactElement {
   const [isShown, setShown] = useState(false);
+  const canShow = isSecret && field.value !== '';
 
   return (
-    <div title={title} className={classes('relative min-w-0', className, isSecret && '[&_input]:pr-8')}>
+    <div title={title} className={classes('relative min-w-0', className, canShow && '[&_input]:pr-8')}>
       <TextField
         {...field}
-        isMono={isSecret}
+        isMono={canShow}
         type={isSecret && !isShown ? 'password' : 'text'}
-        placeholder={isSaved ? 'saved; type to replace it' : placeholder}
+        placeholder={isSaved ? 'saved; type to replace' : placeholder}
       />
-      {isSecret && field.value !== '' && (
+      {canShow && (
         <Button
           look="ghost"
           bare
