@@ -175,6 +175,20 @@ describe('D28: calls between members', () => {
     expect(seen).toMatchObject([{ credentials: null, isAdder: false }]);
   });
 
+  test.for([
+    ['a plain HTTP request', 'GET /kapacitor/v1/ping HTTP/1.1\r\nHost: localhost\r\n\r\n'],
+    ['a broken frame of HTTP/2', `PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n${'\u007f'.repeat(200_000)}`],
+  ])('closes a connection that sends %s, and goes on serving', async ([, text]) => {
+    const { port } = await member();
+
+    const socket = connect(port, '127.0.0.1').resume();
+    socket.on('error', () => socket.destroy());
+    socket.write(text);
+    await new Promise((resolve) => socket.once('close', resolve));
+
+    expect(await call(await open(), port)).toEqual({ ok: true, value: answered });
+  });
+
   test('D7: a call to a member without TLS says that it has an earlier version', async () => {
     const { createServer: createPlainHttp2 } = await import('node:http2');
     const older = createPlainHttp2();

@@ -79,7 +79,8 @@ export class SecureListener {
     socket.setNoDelay(true);
     socket.setTimeout(handshakeMs, () => socket.destroy());
     socket.once('readable', () => {
-      const first: unknown = socket.read(1);
+      // Put back one chunk. If the first of several ends the session, Node's HTTP/2 server throws at the second.
+      const first: unknown = socket.read(socket.readableLength);
       if (!(first instanceof Buffer)) {
         socket.destroy();
         return;
