@@ -184,7 +184,7 @@ export class ServedMember {
         () => undefined,
         () => new Map(),
       ),
-      ...taskPastRoutes(this.service, member.topics),
+      ...taskPastRoutes(this.service, member.topics, member.handlers),
       ...topicRoutes({ topics: member.topics, handlers: member.handlers, prepareHandler: () => prepared }),
       ...handlerTestRoutes({ kindObstacle: () => null, serviceGaps: () => ({}), globalKinds: () => this.#globalKinds }),
       ...silenceRoutes(member.silences, member.topics, () => []),

@@ -1,6 +1,6 @@
 /** Which open alerts a topic's handler has sent to an address that it is about to lose. This module has no side effects. */
 import { levelsOfMatch, passesOn } from '../../../member/handlers/routes/routes.ts';
-import { isSameAddress, type OpenAlert, type Turnover } from '../../contract/consequences.ts';
+import { isSameAddress, type OpenAlert, type Turnover } from '../../../member/health/routes/consequences.ts';
 import type { HandlerDefinition } from '../server/definitions.ts';
 
 export interface HandlerEdit {

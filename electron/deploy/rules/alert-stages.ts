@@ -9,7 +9,7 @@ import { err, ok } from '../../../member/base/errors/result.ts';
 import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import { operands } from '../../contract/kapacitor-command.ts';
 import type { RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
-import { mayHaveRaised, type OpenAlert } from '../../contract/consequences.ts';
+import { mayHaveRaised, type OpenAlert } from '../../../member/health/routes/consequences.ts';
 import { Outlines } from '../routes/outlines.ts';
 import { fetchOpenEvents } from '../server/open-events.ts';
 import { failureCause } from '../server/read-failure.ts';

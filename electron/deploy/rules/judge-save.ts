@@ -1,5 +1,5 @@
 /** Says which open alerts a save leaves behind. */
-import { alertTopicsOf, consequenceFinder, mayHaveConsequences } from '../../contract/consequences.ts';
+import { alertTopicsOf, consequenceFinder, mayHaveConsequences } from '../../../member/health/routes/consequences.ts';
 import type { IntentOf, RuleAlert } from '../../contract/rule-change.ts';
 import { Outlines } from '../routes/outlines.ts';
 

@@ -1,7 +1,7 @@
 /** Plans the deletion of a rule or of a template, and the undo of a deletion. */
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { IntentOf, RuleChoice, RuleFailure, RuleIntent, RuleTargets } from '../../contract/rule-change.ts';
-import { clearReasons } from '../../contract/consequences.ts';
+import { clearReasons } from '../../../member/health/routes/consequences.ts';
 import { isSameDefinition, isTask, nameOfDefinition } from '../definition.ts';
 import type { TaskDefinition, TemplateDefinition } from '../server/definitions.ts';
 import { fetchDefinition } from '../write/writer.ts';

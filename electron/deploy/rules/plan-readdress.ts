@@ -7,7 +7,7 @@ import { replaceHandler } from '../../../member/api/routes/topics.ts';
 import { ok, type Result } from '../../../member/base/errors/result.ts';
 import { formerSuffix, isFormer, onlyRecoveries } from '../../../member/base/rules/former-handler.ts';
 import { levelsOfMatch } from '../../../member/handlers/routes/routes.ts';
-import { consequenceFinder, isSameAddress } from '../../contract/consequences.ts';
+import { consequenceFinder, isSameAddress } from '../../../member/health/routes/consequences.ts';
 import type { IntentOf, RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
 import { freeName, isSameReceiver, matchFor } from '../../contract/rule-handler.ts';
 import { maySend, movedHandlerFinder } from '../routes/moved-handlers.ts';

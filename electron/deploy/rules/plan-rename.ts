@@ -15,7 +15,7 @@ import {
   type RuleHandler,
 } from '../../contract/rule-change.ts';
 import { renamedHandler } from '../../contract/rule-handler.ts';
-import { clearReasons, consequenceFinder, type OpenAlert } from '../../contract/consequences.ts';
+import { clearReasons, consequenceFinder, type OpenAlert } from '../../../member/health/routes/consequences.ts';
 import { isSameDefinition } from '../definition.ts';
 import { Outlines, wiringFor } from '../routes/outlines.ts';
 import type { TaskDefinition } from '../server/definitions.ts';

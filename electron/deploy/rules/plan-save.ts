@@ -10,7 +10,7 @@ import { topicsIn } from '../../../member/health/routes/outline.ts';
 import { defineWords } from '../../contract/kapacitor-command.ts';
 import type { IntentOf, RuleAlert, RuleChoice, RuleFailure, RuleHandler } from '../../contract/rule-change.ts';
 import { asFormerHandler, isFormerHandler, isSameReceiver } from '../../contract/rule-handler.ts';
-import { clearReasons, isSameAddress } from '../../contract/consequences.ts';
+import { clearReasons, isSameAddress } from '../../../member/health/routes/consequences.ts';
 import { compileOutline } from '../../watch/outlines.ts';
 import { isSameDefinition } from '../definition.ts';
 import type { TaskDefinition } from '../server/definitions.ts';

@@ -1,7 +1,7 @@
 /** Plans the changes that keep a rule's definition: enabling, disabling and reloading it. */
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import type { IntentOf, RuleChoice, RuleFailure, RuleTargets } from '../../contract/rule-change.ts';
-import { clearReasons } from '../../contract/consequences.ts';
+import { clearReasons } from '../../../member/health/routes/consequences.ts';
 import { switchRequest } from '../../contract/task-requests.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
 import { afterStop, chosenAlerts, clearStages, fetchRuleAlerts, withRecheck } from './alert-stages.ts';

@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { taskOfTopic } from '../../../member/base/rules/script-topic.ts';
 import type { RuleFailure, RuleTargets } from '../../contract/rule-change.ts';
 import { isHandlerOf } from '../../contract/rule-handler.ts';
-import { alertTopicsOf } from '../../contract/consequences.ts';
+import { alertTopicsOf } from '../../../member/health/routes/consequences.ts';
 import { Outlines } from '../routes/outlines.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
 import { fetchGlobalKinds } from '../server/member-services.ts';

@@ -6,11 +6,13 @@ import { onOneLine } from '../../base/commands/terminal-text.ts';
 import { declaresDatabases } from '../../base/rules/dbrp-statement.ts';
 import { keptVersions, saverText } from '../../base/rules/kept-versions.ts';
 import { withPresentSecrets } from '../../base/secrets/present-secrets.ts';
+import { fewNames } from '../../base/text/few-names.ts';
 import type { Connection } from '../client/connection.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { flagsOf, parseFlags } from '../client/flags.ts';
 import { dbrpList, fitted, localSecond, table } from '../client/format.ts';
+import { objectsOf, textOf, type JsonObject } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
 
 export const versions: Command = {
@@ -34,7 +36,10 @@ const restoreOptions = [option('old-secrets', null, 'also brings back the passwo
 export const restore: Command = {
   words: '[flags] ID NUMBER',
   text: 'Saves an earlier version of a task as its newest one.',
-  more: ['The task keeps its status, its open alerts and the secrets that it has now.'],
+  more: [
+    'The task keeps its status, its open alerts and the secrets that it has now.',
+    'A warning names the open alerts that the restored version may never end.',
+  ],
   options: restoreOptions,
   async run({ connection, out }, args) {
     const { words, bool } = parseFlags(args, flagsOf(restoreOptions), { interleaved: true });
@@ -53,13 +58,30 @@ export const restore: Command = {
     const { members } = await connection.json('GET', wholeTaskPath(id));
     const source = hasTemplate ? { 'template-id': old['template-id'] } : { script };
     const json = { ...source, vars, members, dbrps: declaresDatabases(script) ? [] : old.dbrps };
+    const query = { restore: number, 'old-secrets': String(bool.has('old-secrets')) };
+    const judged = await connection.json('GET', versionsOfTaskPath(id), { query });
     await connection.json('PUT', wholeTaskPath(id), { json });
 
+    warnOfAlerts(objectsOf(judged['left-behind']));
     if (!hasTemplate && old['template-id'] !== '')
       warn(`the template ${old['template-id']} has changed since, so ${id} now has a script of its own`);
     out(`Restored version ${old.number} of ${id}.\n`);
   },
 };
+
+/** Sends no OK, because the fault may last. */
+function warnOfAlerts(leftBehind: readonly JsonObject[]): void {
+  for (const [kind, alerts] of Map.groupBy(leftBehind, (alert) => textOf(alert, 'kind'))) {
+    const names = alerts.map(
+      (alert) => `${textOf(alert, 'id')} in ${textOf(alert, 'topic')} (${textOf(alert, 'why')})`,
+    );
+    const remedy =
+      kind === 'receiver-lost'
+        ? 'end them at their receivers'
+        : 'once their faults are over, send OK with kapacitor clear TOPIC ID';
+    warn(`these alerts ${kind === 'maybe-left' ? 'may stay' : 'stay'} open: ${fewNames(names, 50)}; ${remedy}`);
+  }
+}
 
 /** Newest first. */
 async function fetchVersions(connection: Connection, id: string): Promise<readonly TaskVersion[]> {

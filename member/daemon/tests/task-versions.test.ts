@@ -1,10 +1,13 @@
 /** A task's versions on real members, and the commands `versions` and `restore`. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { warn } from '../../cli/client/warn.ts';
 import { runCommand as run } from '../../cli/testing/run-command.ts';
 import { until } from '../../io/testing/until.ts';
 import { useMembers } from '../testing/use-members.ts';
+
+vi.mock('../../cli/client/warn.ts');
 
 const members = useMembers();
 const script = (limit: number, sending = ".topic('t')") =>
@@ -123,4 +126,35 @@ test('a restore keeps the present secret, unless the user asks for the old one',
   expect(await run(api, 'versions a 4')).toContain(`TICKscript:\n${script(4)}`);
   await expect(run(api, 'restore a 9')).rejects.toThrow('a has no version "9"; it has 5, 4, 3, 2, 1');
   await expect(run(api, 'versions nobody')).rejects.toThrow('no task exists');
+});
+
+test('a restore names the open alerts that it leaves behind, and ends none', async () => {
+  const { api } = await members.startNew();
+  const version = (filter: string, limit: number, sending = ".topic('t')") =>
+    `dbrp "d"."r"\nstream|from()${filter}.groupBy('host')|alert().id('{{ index .Tags "host" }}').crit(lambda: "v" > ${limit})${sending}`;
+  await api.post('/tasks', { id: 'a', script: version(`.where(lambda: "host" != 'db')`, 1) });
+  for (const text of [version('', 1, ".topic('night')"), version('', 1), version('', 2)])
+    await patch(api, '/tasks/a', { script: text });
+  await patch(api, '/tasks/a', { status: 'enabled' });
+
+  const open = async () => (await api.get('/alerts/firing')).alerts.map(({ id }) => id).sort();
+  await until(
+    async () => {
+      await fetch(new URL('/write?db=d&rp=r', api.url), { method: 'POST', body: 'm,host=db v=9\nm,host=web v=9' });
+      return open();
+    },
+    (ids) => ids.length === 2,
+  );
+  const warningsOf = async (number: number) => {
+    vi.mocked(warn).mockClear();
+    await run(api, `restore a ${number}`);
+    return vi.mocked(warn).mock.calls.flat();
+  };
+
+  expect(await warningsOf(3)).toEqual([]);
+  expect(await warningsOf(1)).toEqual([
+    'these alerts stay open: db in t (the rule no longer watches db); once their faults are over, send OK with kapacitor clear TOPIC ID',
+  ]);
+  expect(await warningsOf(2)).toEqual([expect.stringContaining('web in t (the rule leaves the topic t)')]);
+  expect(await open()).toEqual(['db', 'web']);
 });

@@ -1,7 +1,7 @@
 /** Tracks the selected handler and the user's edits to it, and saves them. */
 import { Check, Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import { isSameAddress } from '../../../electron/contract/consequences.ts';
+import { isSameAddress } from '../../../member/health/routes/consequences.ts';
 import { inSequence } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/model/event.ts';
 import { deleteHandler, saveHandler } from '../../../member/api/routes/topics.ts';

@@ -1,6 +1,6 @@
 /** The cluster in which a rule is changed. A rule is its task, its handler `rule-NAME` and its open alerts. */
 import type { RuleTargets } from '../../../../electron/contract/rule-change.ts';
-import { alertTopicsOf } from '../../../../electron/contract/consequences.ts';
+import { alertTopicsOf } from '../../../../member/health/routes/consequences.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { useMemberNames } from '../../../shared/app/lab-context.tsx';
 import { useSession } from '../../../shared/app/session.ts';

@@ -1,7 +1,7 @@
 /** Where a rule's alerts go. */
 import { BellOff, Lock, Split } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { isSameAddress } from '../../../../electron/contract/consequences.ts';
+import { isSameAddress } from '../../../../member/health/routes/consequences.ts';
 import { handlerIdOf } from '../../../../electron/contract/rule-handler.ts';
 import type { JsonValue } from '../../../../member/base/cores/store.ts';
 import { listOf } from '../../../../member/handlers/json-parts.ts';

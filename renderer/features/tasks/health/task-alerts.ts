@@ -1,5 +1,5 @@
 /** Finds out which open alerts belong to which task. This module has no side effects. */
-import { mayHaveRaised } from '../../../../electron/contract/consequences.ts';
+import { mayHaveRaised } from '../../../../member/health/routes/consequences.ts';
 import type { Firing } from '../../../../member/api/firing-account.ts';
 import { grouped } from '../../../../member/base/values/grouped.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';

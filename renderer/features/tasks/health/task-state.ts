@@ -5,7 +5,7 @@ import { severity, type Firing } from '../../../../member/api/firing-account.ts'
 import { grouped } from '../../../../member/base/values/grouped.ts';
 import { useFiring } from '../../../shared/alerts/use-firing.ts';
 import { figure, listed } from '../../../state/selectors/words.ts';
-import { alertSubject } from '../../../../electron/contract/consequences.ts';
+import { alertSubject } from '../../../../member/health/routes/consequences.ts';
 import { isProblem, isSevere, needsAttention, problems, type Diagnosis } from './diagnosis.ts';
 import type { HealthRow } from './health-rows.ts';
 

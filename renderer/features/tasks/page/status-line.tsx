@@ -20,7 +20,7 @@ import type { HealthRow } from '../health/health-rows.ts';
 import type { Sending, TaskReceiver } from '../health/task-receivers.ts';
 import { stateLabel, stateLook, subjectsText, useKnowsAllAlerts, worstFirst } from '../health/task-state.ts';
 import { useSending, useWirings } from '../health/use-sending.ts';
-import { consequenceFinder } from '../../../../electron/contract/consequences.ts';
+import { consequenceFinder } from '../../../../member/health/routes/consequences.ts';
 import { outlinedTask } from '../../../../member/tasks/outline-task.ts';
 
 interface StatusLineProps {

@@ -10,7 +10,7 @@ import { useRuleView, versionOf, type ViewState } from '../../../shared/rule-vie
 import { isAboutScript } from '../../../shared/rule-view/view-trouble.ts';
 import { hasHiddenScript } from '../../../shared/tasks/task-facts.ts';
 import type { HealthRow } from '../health/health-rows.ts';
-import { alertSubject } from '../../../../electron/contract/consequences.ts';
+import { alertSubject } from '../../../../member/health/routes/consequences.ts';
 import type { TaskRow } from '../task-rows.ts';
 import { useChoiceFor, type DataChoice } from './data-choice.ts';
 import type { TryData } from './try-data.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { outlinedTask } from '../../member/tasks/outline-task.ts';
-import { consequenceFinder, mayHaveConsequences } from './consequences.ts';
+import { outlinedTask } from './outline-task.ts';
+import { consequenceFinder, mayHaveConsequences } from '../health/routes/consequences.ts';
 
 const byHost = `.id('cpu:{{ index .Tags "host" }}')`;
 const task = (id, alert = `${byHost}.topic('t')`, from = ".measurement('cpu').groupBy('host')") =>

@@ -2,16 +2,9 @@
  * What a change of tasks and handlers does to the open alerts. Every way to change a rule asks `consequenceFinder`, so
  * all name the same alerts for the same reasons. This module has no side effects.
  */
-import type { FiringAlert } from '../../member/api/firing.ts';
-import { inlineTopicName, taskOfTopic } from '../../member/base/rules/script-topic.ts';
-import { fitsPieces } from '../../member/base/text/text-search.ts';
-import {
-  alertsIn,
-  topicsIn,
-  type IdPart,
-  type Outline,
-  type OutlinedTask,
-} from '../../member/health/routes/outline.ts';
+import { inlineTopicName, taskOfTopic } from '../../base/rules/script-topic.ts';
+import { fitsPieces } from '../../base/text/text-search.ts';
+import { alertsIn, topicsIn, type IdPart, type Outline, type OutlinedTask } from './outline.ts';
 
 type Outlined = Pick<OutlinedTask, 'id' | 'outline'>;
 
@@ -111,7 +104,12 @@ function namingTags({ id, tags = {} }: Pick<OpenAlert, 'id' | 'tags'>): Record<s
 type IdTemplate = readonly IdPart[];
 
 /** An alert that is not OK. An original doesn't say which task has raised it. */
-export type OpenAlert = Pick<FiringAlert, 'topic' | 'id' | 'task' | 'tags'>;
+export interface OpenAlert {
+  readonly topic: string;
+  readonly id: string;
+  readonly task?: string | undefined;
+  readonly tags?: Record<string, string> | undefined;
+}
 
 /**
  * The topics in which a task has its alerts, including those of its script's own handlers. With `hasGlobals`, the
