@@ -1,9 +1,11 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { freePorts } from '../../../member/io/testing/free-ports.ts';
 import type { InboxDelivery } from '../../watch/alert-log.ts';
 import { inboxFaultOf, type InboxFault } from '../../contract/inbox-faults.ts';
+import { withInbox } from '../scenarios/allowed-commands.ts';
 import { Inbox } from './inbox.ts';
 
 let inbox: Inbox;
@@ -40,6 +42,18 @@ const post = (path: string, body: unknown, headers: Record<string, string> = {})
     body: typeof body === 'string' ? body : JSON.stringify(body),
     headers,
   });
+
+test.each(['', '/pager', '/write', '/ping', '/posts', '/deliveries', '/t/other'])(
+  "a lesson's handler delivers to {inbox}%s, under its own topic",
+  async (path) => {
+    const file = `{ topic: mine, id: pager, kind: post, options: { url: '{inbox}${path}' } }`;
+    const { status } = await fetch(parse(withInbox(file, inbox.url)).options.url, {
+      method: 'POST',
+      body: JSON.stringify(alert),
+    });
+    expect([status, told]).toMatchObject([200, [{ topic: 'mine', path: path || '/' }]]);
+  },
+);
 
 describe('an inbox that fails for one member', () => {
   const from = (member: string) => post('/t/cpu-alerts', alert, { 'X-Kapacitor-Member': member });

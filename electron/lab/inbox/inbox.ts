@@ -1,6 +1,7 @@
 /**
- * The lab's own alert receiver. Handlers post to `/t/<topic>`, and `GET /deliveries` lists the deliveries, grouped by
- * event. Members also redirect alerts here that handlers would otherwise send to external services
+ * The lab's own alert receiver. Handlers post to `/t/<topic>`, or to any path with `?topic=<topic>`, and
+ * `GET /deliveries` lists the deliveries, grouped by event.
+ * Members also redirect alerts here that handlers would otherwise send to external services
  * (`member/handlers/inbox.ts`). The inbox listens only on loopback. It rejects requests from web pages, which it
  * recognizes by an `Origin` header or an unexpected `Host` header. Any local user may post to it, just as any user may
  * write to members. Only the lab's owner may read from it.
@@ -95,14 +96,16 @@ export class Inbox {
 
   private async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const at = Date.now();
-    const path = (request.url ?? '').split('?')[0] ?? '';
-    if (isInfluxPath(path)) return this.options.writes.serve(request, response);
+    const [path = '', query] = (request.url ?? '').split('?');
+    const namedTopic = request.method === 'POST' ? new URLSearchParams(query).get('topic') : null;
+    if (namedTopic === null && isInfluxPath(path)) return this.options.writes.serve(request, response);
 
     const isOwnHost = [this.host, `localhost:${this.options.port}`].includes(request.headers.host ?? '');
     if (!isOwnHost || request.headers.origin !== undefined) {
       return answer(response, 403, { error: 'this inbox accepts no requests from web pages' });
     }
 
+    if (namedTopic !== null) return this.receive(request, response, { at, path, topic: namedTopic });
     if (request.method === 'GET' && path === '/deliveries') return this.listDeliveries(request, response);
 
     // Accept and discard points redirected from httpPost nodes, so that their tasks keep running.

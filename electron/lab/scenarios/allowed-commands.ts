@@ -108,6 +108,16 @@ export function readHandler(text: string): Result<z.infer<typeof handlerFile>, s
   return handler.success ? ok(handler.data) : err(handler.error.issues.map(issueText).join(', and '));
 }
 
+/** Puts the inbox's address into a handler. An alert's body doesn't name its topic, so the URL must. */
+export function withInbox(text: string, inbox: string): string {
+  const handler = readHandler(text);
+  if (!handler.ok) return text;
+
+  const { topic, options } = handler.value;
+  const query = options.url === `{inbox}/t/${topic}` ? '' : `?topic=${topic}`;
+  return text.replaceAll(options.url, options.url.replace('{inbox}', inbox) + query);
+}
+
 /** Why a lesson may not have this file, or null. */
 export function fileProblem(name: string, text: string): string | null {
   if (operands['HANDLER']?.test(name) === true) {
