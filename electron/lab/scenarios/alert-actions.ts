@@ -26,6 +26,7 @@ import { failure } from '../lab-error.ts';
 import type { Lab } from '../lab.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
 import { inOrder, type Done } from './in-order.ts';
+import type { Departing } from './open-alerts.ts';
 import type { ScenarioItem } from './scenario-file.ts';
 import { silenceCommand } from './silence-command.ts';
 
@@ -169,6 +170,11 @@ export class AlertActions {
     const results = new Set(change.handlers.map(resultForAudience));
     const message = change.message || `${change.level} ${change.id}`;
     return ok(`“${message}”: ${[...results].join('; ') || 'the topic had no handler'}`);
+  }
+
+  get departing(): Departing {
+    const tasks = [...this.tasksBefore].flatMap(([task, before]) => (before === 'enabled' ? [] : { task }));
+    return { tasks, topics: [...this.topicsBefore.keys()] };
   }
 
   /** Takes back the scenario's tasks, groups and silences. */

@@ -16,9 +16,10 @@ import { failure, noSuchMember } from '../lab-error.ts';
 import type { Lab } from '../lab.ts';
 import { inboxUrl } from '../provisioning/member-config.ts';
 import { findMember, type PlannedMember } from '../provisioning/plan.ts';
-import { readCommand, readHandler, type LessonCommand, type LessonFiles } from './allowed-commands.ts';
+import { readCommand, readHandler, withInbox, type LessonCommand, type LessonFiles } from './allowed-commands.ts';
 import { inOrder, type Done } from './in-order.ts';
 import type { MemberActions } from './member-actions.ts';
+import type { Departing } from './open-alerts.ts';
 import type { RunItem } from './scenario-file.ts';
 
 const runLimitMs = 60_000;
@@ -31,14 +32,22 @@ interface Outcome {
   readonly hasFailed: boolean;
 }
 
+/** The request that takes a definition back. It may stop a `task`, or take a handler from a `topic`. */
+interface Undoing {
+  readonly member: string;
+  readonly request: ChangeRequest;
+  readonly task?: string;
+  readonly topic?: string;
+}
+
 export class CommandActions {
   /** Once the lesson is left, no command waits for its output any longer. */
   isLeft = false;
   private readonly lab: Lab;
   private readonly members: MemberActions;
   private readonly files: LessonFiles;
-  /** The request that takes back each definition, by a key that names the definition. */
-  private readonly undoing = new Map<string, { readonly member: string; readonly request: ChangeRequest }>();
+  /** By a key that names the definition. */
+  private readonly undoing = new Map<string, Undoing>();
 
   constructor(lab: Lab, members: MemberActions, files: LessonFiles) {
     this.lab = lab;
@@ -48,6 +57,14 @@ export class CommandActions {
 
   get hasChanged(): boolean {
     return this.undoing.size > 0;
+  }
+
+  get departing(): Departing {
+    const all = [...this.undoing.values()];
+    return {
+      tasks: all.flatMap(({ task, member }) => (task === undefined ? [] : { task, member })),
+      topics: all.flatMap(({ topic }) => topic ?? []),
+    };
   }
 
   /** `show` gets the command when it starts, and again with each output. */
@@ -119,7 +136,8 @@ export class CommandActions {
   private async noteTask(task: string, member: PlannedMember, { isDefining }: { isDefining: boolean }): Done {
     const key = `the task ${task} on ${member.name}`;
     const client = clientOf(this.lab.plan, member);
-    if (isDefining) return this.noteNew(key, member, getTask(task, []).path, deleteTask(task));
+    if (isDefining)
+      return this.noteNew(key, getTask(task, []).path, { member: member.name, request: deleteTask(task), task });
     if (this.undoing.has(key)) return ok(undefined);
 
     const existing = await client.send(getTask(task, ['status']));
@@ -128,7 +146,11 @@ export class CommandActions {
     const status = existing.value.status === 'enabled' ? 'enabled' : 'disabled';
     const switchKey = `the status of ${key}`;
     if (!this.undoing.has(switchKey))
-      this.undoing.set(switchKey, { member: member.name, request: updateTask(task, { status }) });
+      this.undoing.set(switchKey, {
+        member: member.name,
+        request: updateTask(task, { status }),
+        ...(status === 'disabled' && { task }),
+      });
     return ok(undefined);
   }
 
@@ -138,23 +160,27 @@ export class CommandActions {
 
     const { topic, id } = handler.value;
     const key = `the handler ${id} of ${topic} in the cluster ${memberState(this.lab, member.name)?.clusterId}`;
-    return this.noteNew(key, member, getHandler(topic, id).path, deleteHandler(topic, id));
+    return this.noteNew(key, getHandler(topic, id).path, {
+      member: member.name,
+      request: deleteHandler(topic, id),
+      topic,
+    });
   }
 
   /** A lesson may define its own things again, but never replaces one of the user's. */
-  private async noteNew(key: string, { name }: PlannedMember, path: string, request: ChangeRequest): Done {
+  private async noteNew(key: string, path: string, undoing: Undoing): Done {
     if (this.undoing.has(key)) return ok(undefined);
 
-    const existing = await this.lab.members.readApi(name, path);
+    const existing = await this.lab.members.readApi(undoing.member, path);
     if (!existing.ok) return existing;
     if (existing.value.status !== 404) return failure('refused', `${key} exists, and a lesson may not replace it`);
 
-    this.undoing.set(key, { member: name, request });
+    this.undoing.set(key, undoing);
     return ok(undefined);
   }
 
   private textOf(name: string): { name: string; text: string } {
-    return { name, text: (this.files[name] ?? '').replaceAll('{inbox}', inboxUrl(this.lab.plan)) };
+    return { name, text: withInbox(this.files[name] ?? '', inboxUrl(this.lab.plan)) };
   }
 
   /** The command runs in a new folder that has only its file. */

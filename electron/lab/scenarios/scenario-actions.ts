@@ -15,6 +15,7 @@ import { CommandActions } from './command-actions.ts';
 import { measureFigure } from './figures.ts';
 import { inOrder, type Done } from './in-order.ts';
 import { MemberActions } from './member-actions.ts';
+import { endOpenAlerts, type Departing } from './open-alerts.ts';
 import { OptionActions } from './option-actions.ts';
 import type { LabAction, ScenarioInput } from './scenario-machine.ts';
 import type { Direction } from '../../contract/link-faults.ts';
@@ -29,6 +30,7 @@ type PlainAction = Exclude<
 
 export class ScenarioActions {
   private readonly lab: Lab;
+  private readonly startedAt = Date.now();
   private readonly members: MemberActions;
   private readonly options: OptionActions;
   readonly commands: CommandActions;
@@ -58,7 +60,8 @@ export class ScenarioActions {
   /** `report` gets what the action has printed or measured. */
   async perform(action: LabAction, report: (input: ScenarioInput) => void): Done {
     if ('run' in action) return this.commands.run(action, (command) => report({ kind: 'printed', command }));
-    if ('undo' in action) return this.commands.putBack();
+    if ('undo' in action)
+      return inOrder([() => this.endAlerts([this.commands.departing]), () => this.commands.putBack()]);
     if ('set' in action) return this.options.set(action);
     if ('options' in action) return this.options.setOnly(action.options);
     if ('lone' in action) return this.members.startLone(action.lone);
@@ -125,6 +128,7 @@ export class ScenarioActions {
   async putBack(): Promise<Result<void, LabError>> {
     const steps: (() => Done)[] = [
       () => this.healAll(),
+      () => this.endAlerts([this.commands.departing, this.alerts.departing]),
       () => this.commands.putBack(),
       () => this.members.putBack(),
       () => this.putBackSettings(),
@@ -136,6 +140,11 @@ export class ScenarioActions {
 
   putBackSettings(): Done {
     return inOrder([() => this.restoreRedundancy(), () => this.options.setOnly([])]);
+  }
+
+  private endAlerts(parts: readonly Departing[]): Done {
+    const all = { tasks: parts.flatMap(({ tasks }) => tasks), topics: parts.flatMap(({ topics }) => topics) };
+    return endOpenAlerts(this.lab, all, this.startedAt);
   }
 
   private restoreRedundancy(): Done {
