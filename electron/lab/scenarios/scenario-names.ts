@@ -3,6 +3,8 @@
  * first the owners of the scenario's topic, in rank order, then the other members. `{newest}` is the member that joined
  * last, and `{previous}` the one before it. This module has no side effects.
  */
+import { ownersOf } from '../../../member/alerts/step/owners.ts';
+import { memberId } from '../../../member/base/cluster/ids.ts';
 import { preciseText } from '../../../member/base/time/duration.ts';
 import type { AlertAccount } from '../../contract/alert-account.ts';
 import { publishedAt } from '../../contract/alert-times.ts';
@@ -17,7 +19,7 @@ export type Names = Readonly<Record<(typeof placeholders)[number], string | unde
  * fetched from a member, and while they are about to change.
  */
 export function namesOf(topic: string, { topics, members, lab }: HostState): Names {
-  const owners = topics.find((one) => one.topic === topic)?.owners ?? [];
+  const owners = topics.find((one) => one.topic === topic)?.owners ?? futureOwners(topic, members, lab.plan.redundancy);
   const byRank = owners.flatMap((id) => members.find((member) => member.id === id)?.name ?? []);
   const others = members.map(({ name }) => name).filter((name) => !byRank.includes(name));
   const areOwnersKnown = byRank.length > 0 && changingOwners(members) === null;
@@ -32,6 +34,12 @@ export function namesOf(topic: string, { topics, members, lab }: HostState): Nam
     delay: preciseText(lab.plan.delayPerMemberMs),
     takeover: undefined,
   };
+}
+
+/** A topic exists only once it has a handler or an alert. Its owners follow from its name, so they are known earlier. */
+function futureOwners(topic: string, members: readonly LabMember[], redundancy: number): readonly string[] {
+  const { candidates = [] } = members.find(({ process }) => process === 'running') ?? {};
+  return ownersOf(topic, candidates.map(memberId), redundancy).map(({ id }) => id);
 }
 
 /** Says why the owners of topics are about to change, or returns null. A newcomer owns none until it has caught up. */
