@@ -91,6 +91,77 @@ test("a stop keeps the redundancy that the user has saved, and ends a lesson's o
   expect(fileOf('kapacitor-2')).not.toContain('gossip-members');
 });
 
+const pagingLesson = (path: string, condition: string) =>
+  readScenario(
+    'mine',
+    `title: T
+description: D
+about: 1s
+topic: mine
+needs: { members: 1 }
+files:
+  pager.yaml: "{ topic: mine, id: pager, kind: post, options: { url: '{inbox}${path}' } }"
+  own.tick: |
+    stream|from().measurement('cpu').where(lambda: "cpu" == 'cpu-total' AND "host" == 'web-03')
+      |alert().id('own').crit(lambda: ${condition}).stateChangesOnly().topic('mine')
+steps:
+  - { title: T, text: x, do: [{ heal: all }] }
+  - title: T
+    text: x
+    do:
+      - { run: kapacitor define-topic-handler pager.yaml, on: '{first}' }
+      - { run: kapacitor define own -tick own.tick -dbrp telegraf.autogen, on: '{first}' }
+      - incident: { host: web-03, kind: hot }
+      - { run: kapacitor enable own, on: '{first}' }
+      - { wait: { is: delivered, event: own, level: CRITICAL, by: ['{first}'] }, limit: 30s, says: the page }`,
+  ).value;
+
+test('the inbox gets the OK of an open alert before its task and handler are taken back', slow, async () => {
+  const { lab, player, play } = await startLab(3);
+  const told = () => lab.inbox.after(0).deliveries.flatMap(({ event, level }) => (event === 'own' ? level : []));
+  const page = async (path: string, condition: string) => {
+    player.start(pagingLesson(path, condition), { hasAudience: false });
+    await play();
+    expect((await play('next')).error).toBeNull();
+  };
+
+  // This alert never recovers by itself.
+  await page('/write', 'TRUE');
+  expect((await play('back')).error).toBeNull();
+  expect(told()).toEqual(['CRITICAL', 'OK']);
+  await player.leave({ heal: true });
+
+  await page('/pager', '"usage_idle" < 10.0');
+  expect(await player.leave({ heal: true })).toEqual({ ok: true });
+  expect(told()).toEqual(['CRITICAL', 'OK', 'CRITICAL', 'OK']);
+
+  await page('', '"usage_idle" < 10.0');
+  await lab.stop();
+  await lab.start();
+  expect(told()).toEqual(['CRITICAL', 'OK', 'CRITICAL', 'OK', 'CRITICAL', 'OK']);
+});
+
+test("Next restores the lesson's options, and the user's choice comes back afterwards", slow, async () => {
+  const { lab, player, play } = await startLab(2);
+  const file = () => readFileSync(join(lab.plan.dir, 'kapacitor-1', 'kapacitor.conf'), 'utf8');
+  const lesson = lessonWith('{ set: { alert.delay-per-member: 8s, cluster.gossip-members: 7 } }');
+  const idle = lessonWith('{ heal: links }').steps;
+  player.start({ ...lesson, steps: [...lesson.steps, ...idle, ...idle] });
+  await play();
+
+  await lab.config.setOwners({ delayPerMemberMs: 1_000 });
+  expect(await play('next')).toMatchObject({ error: null, isDisturbed: false });
+  expect(lab.store.state.lab.plan.delayPerMemberMs).toBe(8_000);
+
+  await lab.config.apply('kapacitor-1', file().replace('gossip-members = 7', 'gossip-members = 2'));
+  expect((await play('next')).error).toBeNull();
+  expect(file()).toContain('gossip-members = 7');
+
+  await player.leave({ heal: true });
+  expect(lab.store.state.lab.plan.delayPerMemberMs).toBe(1_000);
+  expect(file()).toContain('gossip-members = 2');
+});
+
 test('the verdict stops blaming a clock as soon as the lab has set it right', slow, async () => {
   const { lab } = await startLab(2);
   const isBlamed = (state) => verdictOf(state).problems.some(({ code }) => code === 'clocks-differ');

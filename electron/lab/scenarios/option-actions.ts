@@ -12,6 +12,8 @@ export class OptionActions {
   private items: readonly SetItem[] = [];
   /** For each member, the earlier value of each changed option, as TOML. Null if its file didn't have the option. */
   private readonly before = new Map<string, Map<string, string | null>>();
+  /** The values that the scenario has last given each member's options, in the same form. */
+  private readonly written = new Map<string, ReadonlyMap<string, string | null>>();
 
   constructor(lab: Lab) {
     this.lab = lab;
@@ -50,14 +52,22 @@ export class OptionActions {
 
     const before = this.before.get(name) ?? new Map<string, string | null>();
     this.before.set(name, before);
-    for (const path of Object.keys(options)) {
-      const entry = tomlEntry(tomlEntries(file), path);
-      if (!before.has(path)) before.set(path, entry === undefined ? null : valueText(file, entry));
+    // A value that the scenario hasn't written is the user's own, also if it was chosen meanwhile.
+    for (const path of [...before.keys(), ...Object.keys(options)]) {
+      const value = valueIn(file, path);
+      if (value !== this.written.get(name)?.get(path)) before.set(path, value);
     }
 
     const undone = [...before].filter(([path]) => !Object.hasOwn(options, path));
     const text = withOptions(undone.map(([path, value]) => ({ path, value })).reduce(withTomlChange, file), options);
     if (!text.ok) return failure('invalid-input', `${name}: ${text.error}`);
+
+    this.written.set(name, new Map(before.keys().map((path) => [path, valueIn(text.value, path)])));
     return text.value === file ? ok(undefined) : this.lab.config.apply(name, text.value);
   }
+}
+
+function valueIn(file: string, path: string): string | null {
+  const entry = tomlEntry(tomlEntries(file), path);
+  return entry === undefined ? null : valueText(file, entry);
 }

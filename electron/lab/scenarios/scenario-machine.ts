@@ -285,7 +285,10 @@ function withoutAction(machine: ScenarioMachine): Played {
 }
 
 function beginStep(machine: ScenarioMachine, restoring: readonly Item[], moment: Moment): Played {
-  const items = [...restoring, ...(machine.scenario.steps[machine.step]?.do ?? [])];
+  // The state doesn't show edits of the members' files, so the lesson's options are set again. Usually that does nothing.
+  const { options = [] } = machine.scene ?? {};
+  const keeping = options.length > 0 ? [{ options }] : [];
+  const items = [...restoring, ...keeping, ...(machine.scenario.steps[machine.step]?.do ?? [])];
   const expected = sceneOf(moment.state, machine.changes);
   const begun = {
     ...machine,

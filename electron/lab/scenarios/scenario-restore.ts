@@ -49,7 +49,7 @@ function hasIncident(scene: Scene, event: string): boolean {
 
 const isNewSince = (scene: Scene, { key }: Alert): boolean => scene.alerts.every((old) => old.key !== key);
 
-/** False if the presenter has changed the list of members, or the lesson's own incidents or alerts. */
+/** False if the presenter has changed the list of members, or the lesson's delay, or the lesson's own incidents or alerts. */
 function canUndo(scene: Scene, now: Scene): boolean {
   const lessonAlerts = ({ alerts }: Scene) =>
     alerts
@@ -57,7 +57,8 @@ function canUndo(scene: Scene, now: Scene): boolean {
       .map(({ event, level, isPending }) => `${event} ${level} ${isPending}`)
       .sort();
 
-  if (differ(scene.members, now.members) || isRegrouped(scene, now)) return false;
+  if (differ(scene.members, now.members) || isRegrouped(scene, now) || differ(scene.delaysMs, now.delaysMs))
+    return false;
   if (without(scene.incidents, now.incidents).length > 0) return false;
   return !differ(lessonAlerts(scene), lessonAlerts(now));
 }
@@ -134,7 +135,7 @@ function restoreCluster(scene: Scene, now: Scene): Plan {
   for (const name of scene.members) if (!now.members.includes(name)) plan.push({ add: 'member' });
 
   if (isRegrouped(scene, now)) plan.push({ clusters: scene.clusters });
-  if (differ(scene.options ?? [], now.options ?? [])) plan.push({ options: scene.options ?? [] });
+  if (scene.options !== undefined || now.options !== undefined) plan.push({ options: scene.options ?? [] });
   plan.push({ redundancy: scene.redundancy });
   if (scene.sharing !== undefined) plan.push(scene.sharing);
   plan.push(...waitUntilAgreed(scene));

@@ -14,6 +14,8 @@ export interface Scene {
   readonly members: readonly string[];
   readonly clusters: readonly Cluster[];
   readonly redundancy: number;
+  /** Only if the scenario has set `delay-per-member`: the value in force, and another that the user has chosen. */
+  readonly delaysMs?: readonly number[] | undefined;
   /** The members that were down or frozen, each with its process state. */
   readonly down: readonly { readonly name: string; readonly process: 'crashed' | 'frozen' | 'stopped' }[];
   readonly links: readonly LinkFaultState[];
@@ -69,6 +71,7 @@ export function sceneOf(state: HostState, changes: Changes): Scene {
     members: members.map(({ name }) => name),
     clusters: clustersOf(members),
     redundancy: lab.plan.redundancy,
+    ...(changes.options?.some(({ set }) => 'alert.delay-per-member' in set) && { delaysMs: delaysOf(lab.plan) }),
     down: members.flatMap(({ name, process }) =>
       process === 'crashed' || process === 'frozen' || process === 'stopped' ? [{ name, process }] : [],
     ),
@@ -83,6 +86,11 @@ export function sceneOf(state: HostState, changes: Changes): Scene {
     ...changes,
     alerts: [...events.values()],
   };
+}
+
+/** A member that is down keeps the old value in force, so a new choice may show only as overruled. */
+function delaysOf({ delayPerMemberMs, overruled = [] }: HostState['lab']['plan']): readonly number[] {
+  return [delayPerMemberMs, ...overruled.flatMap(({ setting, chosen }) => (setting === 'redundancy' ? [] : chosen))];
 }
 
 /** The item that causes this fault again. Empty if it is no fault of the inbox. */
@@ -121,8 +129,9 @@ export function isRegrouped(before: Scene, now: Scene): boolean {
   return differ(groups(before), groups(now));
 }
 
-function changeableParts({ members, redundancy, down, links, inbox, memberFaults, isDataPaused, incidents }: Scene) {
-  return { members, redundancy, down, links, inbox, memberFaults, isDataPaused, incidents };
+function changeableParts(scene: Scene) {
+  const { members, redundancy, delaysMs, down, links, inbox, memberFaults, isDataPaused, incidents } = scene;
+  return { members, redundancy, delaysMs, down, links, inbox, memberFaults, isDataPaused, incidents };
 }
 
 export const differ = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b);
