@@ -20,6 +20,7 @@ import {
 } from '../shared/app/frame-context.tsx';
 import { LabProvider, useHost, useIsPast, useWorld } from '../shared/app/lab-context.tsx';
 import { useSession } from '../shared/app/session.ts';
+import { useExerciseOffer } from '../shared/course/use-exercise-offer.ts';
 import { LoadingPanel } from '../ui/panels.tsx';
 import { Notes } from '../ui/toasts.tsx';
 import { useNow } from '../ui/use-now.ts';
@@ -122,6 +123,7 @@ function Layout({ isLabRunning }: { readonly isLabRunning: boolean }): ReactElem
   useKeys(isLabOpen);
   useDesktopMenu();
   useDemonstratedTopic();
+  useExerciseOffer();
   useRest();
 
   if (isPresenting) {

@@ -55,6 +55,27 @@ test('a scenario acts, waits and lets the trainer continue, from three members t
   ]);
 });
 
+test.each([
+  [true, 1],
+  [false, 0],
+])('Build a cluster offers its exercise at the end only if it was finished: %s', async (finished, offers) => {
+  const { host, pass } = await renderLab('topology');
+  void host.bridge.request('scenario.start', { name: 'failover' });
+  await pass(100);
+  const run = { ...host.cluster.state.scenario, name: 'build', finished };
+  void host.bridge.request('scenario.leave', { heal: true });
+  await pass(100);
+  host.cluster.set({ part: 'scenario', value: run });
+  await pass(50);
+  act(() => session.setState({ isPresenting: true }));
+  host.cluster.set({ part: 'scenario', value: null });
+  await pass(50);
+  act(() => session.setState({ isPresenting: false }));
+  await pass(200);
+  expect(screen.queryAllByText('Try it yourself: Build your first cluster')).toHaveLength(offers);
+  expect(screen.queryAllByRole('button', { name: 'Open exercise' })).toHaveLength(offers);
+});
+
 test('while a step waits, Next is disabled and the wait is shown; pausing stops the scenario, not the lab', async () => {
   const { user, pass, host } = await renderLab('topology');
   void host.bridge.request('scenario.start', { name: 'failover' });

@@ -42,10 +42,14 @@ const opening = 'failover';
 /** For each exercise, the lesson that prepares for it. */
 const preparedBy = ['build', 'join', 'inline', 'redundancy'];
 
+export function exerciseAfter(lesson: string): Exercise | undefined {
+  return shippedExercises[preparedBy.indexOf(lesson)];
+}
+
 export const courseRows: readonly CourseRow[] = lessons
   .toSorted((a, b) => Number(b.lesson.name === opening) - Number(a.lesson.name === opening))
   .flatMap((row): readonly CourseRow[] => {
-    const exercise = shippedExercises[preparedBy.indexOf(row.lesson.name)];
+    const exercise = exerciseAfter(row.lesson.name);
     if (exercise === undefined) return [row];
     return [row, { key: exerciseKey(exercise.title), title: exercise.title, text: exercise.assignment, exercise }];
   });
