@@ -1,6 +1,6 @@
 # Measures what the guide says about the three gossip options: each buys time with traffic.
 title: Tune the gossip
-description: Each of the three gossip options makes news spread sooner, and costs traffic. The lab measures both.
+description: The three gossip options trade traffic against time. The lab measures both.
 lesson: 10
 about: 90s
 topic: cpu-alerts
@@ -35,9 +35,9 @@ steps:
 
   - title: Gossip to more members
     text: >-
-      We raise `gossip-members` to its default, **3**. That sends more packets at once. The gain in time is small here,
-      and grows with the cluster.
-    notes: In so small a cluster, one round reaches nearly everybody anyway, so chance can outweigh the gain.
+      We raise `gossip-members` to its default, **3**. That sends more packets at once. With three members, the time
+      differs **only by chance**. The option pays off in a large cluster.
+    notes: In so small a cluster, one round reaches nearly everybody anyway, so this time may be longer or shorter than the last.
     do:
       - set: { cluster.gossip-members: 3 }
       - wait: { is: members-agree }

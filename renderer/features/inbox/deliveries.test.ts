@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { anAlert, idOf } from '../../../electron/contract/testing/states.ts';
 import { fakeDeliveries } from '../../testing/fake-inbox.ts';
 import { fakeEvents } from '../../testing/fake-topics.ts';
-import { alertOf, delayOf, inboxRows, messageBefore, pageAddressOf } from './deliveries.ts';
+import { alertOf, delayOf, inboxRows, messageBefore, pageAddressOf, senderOf } from './deliveries.ts';
 
 const now = 1_000_000;
 const deliveries = fakeDeliveries(now).toReversed();
@@ -46,4 +46,8 @@ test("a link opens on its sender, or else on another running member, and never o
   expect(addressWith(member('1', 'running'), member('2', 'running'))).toBe(`http://lab:key@127.0.0.1:2${place}`);
   expect(addressWith(member('1', 'running'), member('2', 'crashed'))).toBe(`http://lab:key@127.0.0.1:1${place}`);
   expect(addressWith(member('2', 'frozen'))).toBeNull();
+});
+
+test('a sender that has left the lab is not shown as its ID', () => {
+  expect(senderOf({ member: idOf(4) }, { members: [] })).toBe('a former member');
 });

@@ -3,7 +3,7 @@ import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import { pagePath } from '../../../member/base/alerts/page-link.ts';
-import { nameOf } from '../../state/selectors/names.ts';
+import { memberOf } from '../../state/selectors/names.ts';
 
 export interface InboxRow {
   readonly key: string;
@@ -29,7 +29,7 @@ export function inboxRows(deliveries: readonly InboxDelivery[], alerts: readonly
 
 /** Other Kapacitor implementations don't identify the sender. */
 export function senderOf({ member }: InboxDelivery, { members }: Pick<HostState, 'members'>): string {
-  return member === null ? 'a member' : nameOf(members, member);
+  return member === null ? 'a member' : (memberOf(members, member)?.name ?? 'a former member');
 }
 
 /**

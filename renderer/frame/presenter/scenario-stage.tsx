@@ -112,7 +112,8 @@ function PlayerBar({ run, player, hasSwitches }: PlayerBarProps): ReactElement {
     <div className="flex min-h-[70px] items-center gap-3 rounded-[14px] bg-raised py-3.5 pr-4 pl-[22px] shadow-line">
       <FaultsButton key={run.current} />
       {hasSwitches ? <RaiseButton isLarge /> : <WaitLine run={run} isLarge />}
-      <LiveRemedy />
+      {/* A lesson with lone members defines and enables their tasks step by step. */}
+      {(run.shownMembers === undefined || run.isDisturbed === true) && <LiveRemedy />}
       <span className="ml-auto" />
       <HandoutButton run={run} isLarge />
       <Button

@@ -13,7 +13,9 @@ export function LessonTerminal({ run: { terminal }, className }: ExhibitProps): 
   const box = useRef<HTMLDivElement>(null);
   const length = terminal?.reduce((sum, { line, output }) => sum + line.length + output.length, 0);
   useLayoutEffect(() => {
-    if (box.current !== null && length !== 0) box.current.scrollTop = box.current.scrollHeight;
+    // A long output shows its beginning, which has a table's head, or the newest entries of a history.
+    const last = box.current?.lastElementChild;
+    if (box.current !== null && last instanceof HTMLElement && length !== 0) box.current.scrollTop = last.offsetTop;
   }, [length]);
   if (terminal === undefined) return null;
 
@@ -23,7 +25,10 @@ export function LessonTerminal({ run: { terminal }, className }: ExhibitProps): 
       role="log"
       aria-label="Terminal of the lesson"
       tabIndex={0}
-      className={classes('overflow-auto bg-sunken font-mono shadow-line [font-variant-ligatures:none]', className)}
+      className={classes(
+        'relative overflow-auto bg-sunken font-mono shadow-line [font-variant-ligatures:none]',
+        className,
+      )}
     >
       {terminal.map(({ member, line, output }, index) => (
         <div key={index}>
@@ -45,7 +50,7 @@ export function Figures({ run: { figures = [] }, className }: ExhibitProps): Rea
           <thead className="text-[.75em] text-ink-2">
             <tr className="border-b border-line-2">
               {head.map((title) => (
-                <th key={title} className="pr-2 pb-1 align-bottom leading-tight font-normal">
+                <th key={title} className="pr-5 pb-1 last:pr-0 align-bottom leading-tight font-normal">
                   {title}
                 </th>
               ))}
@@ -55,7 +60,7 @@ export function Figures({ run: { figures = [] }, className }: ExhibitProps): Rea
             {rows.map((cells, index) => (
               <tr key={index} className="last:font-semibold">
                 {cells.map((cell, column) => (
-                  <td key={column} className="pr-2 whitespace-nowrap">
+                  <td key={column} className="pr-5 whitespace-nowrap last:pr-0">
                     {cell}
                   </td>
                 ))}

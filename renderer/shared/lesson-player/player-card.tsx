@@ -112,7 +112,7 @@ function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
           className="mt-1 text-ink-2"
           text={text ?? 'The sentence above the map says what is happening now.'}
         />
-        <LessonTerminal run={run} className="mt-2 max-h-44 rounded-md p-2 text-2xs whitespace-pre empty:hidden" />
+        <LessonTerminal run={run} className="mt-2 max-h-44 rounded-md p-2 text-2xs whitespace-pre-wrap empty:hidden" />
         <Figures run={run} className="mt-2" />
         <Explanation run={run} className="text-xs" />
         <WaitLine run={run} />
