@@ -4,11 +4,13 @@ import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { call } from '../fixtures/deployment.ts';
 import { labFetch } from '../fixtures/lab-fetch.ts';
+import { run } from '../fixtures/lab-process.ts';
 import { allAlive } from '../fixtures/member-api.ts';
 import { startMember } from '../fixtures/member-process.ts';
-import { inboxOf, labCommand, runningMembers } from '../fixtures/running-lab.ts';
+import { inboxOf, labCommand, labFolder, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { allowChanges, connect } from '../pages/connect-wizard.ts';
+import { compareMembers } from '../pages/views.ts';
 
 /** A rule from the form, whose one oven reports 300 degrees each second until the test says otherwise. */
 async function firingRule(lab, name: string) {
@@ -39,7 +41,8 @@ async function firingRule(lab, name: string) {
   await tasks.save.click();
   await expect.poll(() => told).toEqual(['/a CRITICAL']);
 
-  const [{ api }] = await runningMembers(lab.home);
+  const members = await runningMembers(lab.home);
+  const [{ api }] = members;
   const choose = async (item: string) => {
     await page.getByRole('button', { name: `Actions for ${name}` }).click();
     await page.getByRole('menuitem', { name: item }).click();
@@ -47,7 +50,7 @@ async function firingRule(lab, name: string) {
   const end = async () => {
     clearInterval(writer);
     server.close();
-    await call(api, 'DELETE', `/tasks/${name}`);
+    for (const member of members) await call(member.api, 'DELETE', `/tasks/${name}`);
     await call(api, 'DELETE', `/alerts/topics/${name}-alerts/handlers/rule-${name}`);
     await call(api, 'DELETE', `/alerts/topics/${name}-alerts`);
   };
@@ -168,5 +171,75 @@ test('what has made a rule fire becomes a test, and the rule is deployed to a cl
   } finally {
     await tabs.nth(1).click();
     await staging.stop();
+  }
+});
+
+test("a new header repeats no page, and its field has room to say that it's saved", async ({ lab }) => {
+  const { page, tasks } = lab;
+  await using rule = await firingRule(lab, 'stove');
+
+  await page.getByRole('button', { name: 'Add a header' }).click();
+  await page.getByLabel('Header', { exact: true }).fill('Authorization');
+  const value = page.getByLabel('Value', { exact: true });
+  await value.fill('Bearer t0p5ecret');
+  await tasks.save.click();
+  await expect(value).toHaveAttribute('placeholder', /^saved/);
+  await expect(tasks.discard).toBeHidden();
+
+  const cutOffPixels = await value.evaluate((input) => {
+    const { font, paddingLeft, paddingRight } = getComputedStyle(input);
+    const pen = Object.assign(document.createElement('canvas').getContext('2d'), { font });
+    const room = input.clientWidth - Number.parseFloat(paddingLeft) - Number.parseFloat(paddingRight);
+    return pen.measureText(input.placeholder).width - room;
+  });
+  expect(cutOffPixels).toBeLessThanOrEqual(0);
+
+  rule.oven.celsius = 20;
+  await expect.poll(() => rule.told).toEqual(['/a CRITICAL', '/a OK']);
+  const { handlers } = await call(rule.api, 'GET', '/alerts/topics/stove-alerts/handlers');
+  expect(handlers.map(({ id }) => id)).toEqual(['rule-stove']);
+});
+
+const roomScript = (filter: string) =>
+  `dbrp "house"."autogen"\nstream|from().measurement('room')${filter}.groupBy('name')
+|alert().id('{{ index .Tags "name" }}').crit(lambda: "celsius" > 30).topic('rooms')\n`;
+
+test('align and Sync name the open alerts that the copied version leaves behind', async ({ lab }) => {
+  test.slow();
+  const { page, home } = lab;
+  const members = await runningMembers(home);
+  const third = members.find(({ name }) => name === 'kapacitor-3');
+  const define = (api: string, filter: string) =>
+    call(api, 'PUT', '/cluster/tasks/rooms', { status: 'enabled', script: roomScript(filter) });
+  const warning = 'nothing can end these open alerts: attic in rooms.';
+
+  try {
+    for (const { api } of members) await define(api, `.where(lambda: "name" != 'attic')`);
+    await define(third.api, '');
+    await call(
+      third.api,
+      'POST',
+      '/write?db=house&rp=autogen',
+      'room,name=attic celsius=40\nroom,name=hall celsius=40',
+    );
+    await expect
+      .poll(async () => (await call(third.api, 'GET', '/alerts/firing')).alerts.map(({ id }) => id))
+      .toEqual(expect.arrayContaining(['attic', 'hall']));
+
+    const words = ['align', third.name, '--like', 'kapacitor-1', '--dir', labFolder(home)];
+    expect(await run('lab/kapacitor-lab.js', words)).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining(warning),
+    });
+
+    await define(third.api, '');
+    await compareMembers(page);
+    await page.getByRole('radio', { name: /^kapacitor-1/ }).check();
+    await page.getByRole('list', { name: 'Differences' }).getByRole('checkbox', { name: 'rooms' }).check();
+    await page.getByRole('button', { name: 'Sync kapacitor-3' }).click();
+    await expect(lab.note(/Syncing kapacitor-3 affects open alerts/)).toContainText(warning);
+  } finally {
+    for (const { api } of members) await call(api, 'DELETE', '/tasks/rooms');
+    await call(third.api, 'DELETE', '/alerts/topics/rooms');
   }
 });
