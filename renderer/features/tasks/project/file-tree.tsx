@@ -7,6 +7,7 @@ import {
   FolderOutput,
   FolderSync,
   FolderX,
+  GitPullRequestArrow,
   ListChecks,
   ShieldCheck,
 } from 'lucide-react';
@@ -71,9 +72,11 @@ interface FileTreeProps {
   readonly rows: readonly TreeRow[];
   readonly chosen: string | undefined;
   readonly onChoose: (key: string) => void;
+  /** Null unless a task's file is chosen. */
+  readonly deploy: { readonly task: string; readonly run: () => void } | null;
 }
 
-export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): ReactElement {
+export function FileTree({ project, rows, chosen, onChoose, deploy }: FileTreeProps): ReactElement {
   const { isNarrow, isStacked } = useFrame();
   const actions = useProjectActions(project);
   const chosenIndex = rows.findIndex(({ key }) => key === chosen);
@@ -87,6 +90,7 @@ export function FileTree({ project, rows, chosen, onChoose }: FileTreeProps): Re
   };
 
   const menu = [
+    ...(deploy === null ? [] : [[{ name: `Deploy ${deploy.task} to…`, icon: GitPullRequestArrow, run: deploy.run }]]),
     [
       { name: 'Open another folder', icon: FolderOpen, run: () => chooseFolder('open') },
       { name: 'Export the lab as a folder', icon: FolderOutput, run: () => chooseFolder('export') },

@@ -16,6 +16,7 @@ import { classes } from '../../../ui/class-names.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { EmptyPanel } from '../../../ui/panels.tsx';
 import { SearchField } from '../../../ui/search-field.tsx';
+import { DeployDialog } from '../page/deploy-dialog.tsx';
 import { taskRows } from '../task-rows.ts';
 import { shownFiles, type ShownFile } from './file-state.ts';
 import { FileTree, treeRows, type TreeRow } from './file-tree.tsx';
@@ -36,6 +37,7 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
   const wanted = useSession((state) => state.task);
   const [filter, setFilter] = useState('');
   const [isCreating, setCreating] = useState(false);
+  const [deploying, setDeploying] = useState<string | null>(null);
   const { isNarrow, isSlim, isStacked } = useFrame();
   const isInspectorOpen = useInspectorOpen();
 
@@ -48,6 +50,8 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
   const chosen = findRow(rows, wanted);
   const taskId = chosen?.file?.kind === 'task' ? idOfFile(chosen.key) : chosen?.key;
   const task = tasks.find(({ id }) => id === taskId);
+  const deploy =
+    chosen?.file?.kind === 'task' && taskId !== undefined ? { task: taskId, run: () => setDeploying(taskId) } : null;
 
   return (
     <>
@@ -87,6 +91,7 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
           rows={rows}
           chosen={chosen?.key}
           onChoose={(key) => session.setState({ task: key })}
+          deploy={deploy}
         />
         {chosen === undefined && (
           <NoFiles project={project} onClearFilter={filter === '' ? null : () => setFilter('')} />
@@ -103,6 +108,7 @@ export default function ProjectScreen({ project }: { readonly project: ProjectSt
         )}
       </div>
       {isCreating && <NewFileDialog project={project} onClose={() => setCreating(false)} />}
+      {deploying !== null && <DeployDialog task={deploying} onClose={() => setDeploying(null)} />}
     </>
   );
 }
