@@ -1,5 +1,6 @@
 /** Combines what the members say is firing, and puts it in words, for the window and for `kapacitor firing`. */
 import { atOnce, sortedInSteps, type Steps } from '../base/cores/steps.ts';
+import { beatOverdueText } from '../base/rules/heartbeat.ts';
 import type { FiringAlert, RefusedRecoveries } from './firing.ts';
 
 export function firingKey({ topic, id }: Pick<FiringAlert, 'topic' | 'id'>): string {
@@ -16,6 +17,7 @@ export type AlertState =
   | 'failing'
   | 'no-owner'
   | 'stale'
+  | 'beat-overdue'
   | 'silenced'
   | 'acknowledged'
   | 'forwarded'
@@ -61,6 +63,7 @@ function stateOf(alert: FiringAlert): AlertState {
   if (alert['no-owner'] === true) return 'no-owner';
   if (stale === true) return 'stale';
   if (silence !== undefined) return 'silenced';
+  if (alert['beat-overdue'] === true && acknowledgement === undefined) return 'beat-overdue';
   return acknowledgement === undefined ? deliveryState(alert) : 'acknowledged';
 }
 
@@ -159,6 +162,7 @@ export function stateText({ state, failure, silence, acknowledgement }: Firing, 
   const words: Partial<Record<AlertState, string>> = {
     'no-owner': 'Waiting: no owner has it',
     stale: 'Stale: nothing can end it',
+    'beat-overdue': `Stopped: ${beatOverdueText}`,
     'no-handler': 'No handler gets it',
     forwarded: 'Passed on to another topic',
     waiting: 'Being sent',

@@ -15,6 +15,8 @@ const firingAlert = z.object({
   /** True if each member keeps this alert for itself, as with an inline handler. */
   local: z.boolean().optional(),
   stale: z.boolean().optional(),
+  /** True for a heartbeat whose last event is over three minutes old. */
+  'beat-overdue': z.boolean().optional(),
   /** Set while every member that runs the alert's task is warming up. Until then, only a clear can end it. */
   'cold-until': z.string().optional(),
   /** The worst outcome among the handlers. `no-handler` also means that none of them matches the alert. */

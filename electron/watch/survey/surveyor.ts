@@ -1,6 +1,7 @@
 /** Fills the records of one server's tasks from its API, and has them judged as a member would. */
 import type { ApiResult } from '../../../member/api/client.ts';
 import type { Place } from '../../../member/base/rules/dbrp-statement.ts';
+import { heartbeatTask } from '../../../member/base/rules/heartbeat.ts';
 import { maskedText } from '../../../member/base/secrets/find-secrets.ts';
 import { ok } from '../../../member/base/errors/result.ts';
 import { topicsIn, type KnownOutline } from '../../../member/health/routes/outline.ts';
@@ -195,6 +196,7 @@ export class Surveyor {
       isEnabled: status === 'enabled',
       hasAlerts: hasAlertNode(task, outline),
       isInternal: false,
+      isHeartbeat: id === heartbeatTask,
       stop: !executing && error !== '' ? maskedText(error) : null,
       fatalText: executing && isOriginal ? fatalText : undefined,
       source: null,

@@ -156,6 +156,27 @@ test('the heartbeat of a member that is not in the cluster is not listed as firi
   expect(await until(read, (ids) => ids.includes('heartbeat of here'))).not.toContain('heartbeat of gone');
 });
 
+test('every member lists a heartbeat as overdue while its last beat is old, and only then', async () => {
+  const { apis } = await watched(3);
+  const [api] = apis;
+  const { server_id: own } = await api.get('/debug/vars');
+  await define(api, 'heartbeat/heartbeat');
+
+  for (const [ageMs, isOverdue] of [
+    [240_000, true],
+    [120_000, false],
+  ]) {
+    const line = `health,host=here,server_id=${String(own)} warnings=0i ${Date.now() - ageMs}000000`;
+    await api.write(line, { db: '_kapacitor', rp: 'autogen' });
+
+    for (const one of apis) {
+      const read = async () => (await one.get('/alerts/firing')).alerts.find(({ id }) => id === 'heartbeat of here');
+      const beat = await until(read, (alert) => alert !== undefined && (alert['beat-overdue'] === true) === isOverdue);
+      expect(beat.level).toBe('INFO');
+    }
+  }
+});
+
 test.runIf(hasInfluxd)("the figures from [stats] reach InfluxDB's database _kapacitor", async () => {
   const influxd = await startInfluxd();
   onTestFinished(() => influxd.dispose());

@@ -279,6 +279,20 @@ export const causes = {
     },
     wording: () => ({ says: is('silenced completely') }),
   },
+  'beat-overdue': {
+    state: 'blind',
+    shown: ['silent', 'Heartbeat has stopped'],
+    text: pauseText,
+    warning: {
+      code: 'heartbeat-stopped',
+      meaning: 'The task heartbeat has had no data for three minutes.',
+      impact: 'risks',
+      effect: "The dead man's switch gets no beats from that member, so it pages, or can't tell when the member fails.",
+      remedy: "Check that [stats] is enabled, and that the task reads the member's own statistics.",
+      ...quiet,
+    },
+    wording: () => ({ says: 'the heartbeat has stopped' }),
+  },
   'source-stopped': {
     ...silent,
     text: ({ source }) => `the data for ${source?.name} has stopped`,

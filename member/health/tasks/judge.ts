@@ -2,6 +2,7 @@
  * Says whether a rule would still reach its pager. The headline, *Tasks*, `status`, `ok-to-stop`, `problems.tick` and
  * `/metrics` only show what this finds. A guess never pages: only data that a script has declared raises an alert.
  */
+import { beatOverdueMs } from '../../base/rules/heartbeat.ts';
 import { causes, lackingTopics, taskStates, type Cause, type TaskState } from './causes.ts';
 import { findIncompleteReceiver } from './incomplete.ts';
 import type { Failures, TaskRecord } from './record.ts';
@@ -87,7 +88,15 @@ function* nodeSymptoms(record: TaskRecord): Iterable<Symptom> {
   else if (lastError !== null && !isFailing) yield { cause: 'some-errors', error: lastError.error };
 }
 
-function dataSymptoms({ supply, expectedMs, source, receivers, isBehindPeers, isNew }: TaskRecord): readonly Symptom[] {
+/** A script that declares `expect_data` has set its own limit. */
+function hasStoppedBeating({ isHeartbeat, hasAlerts, expectedMs, supply, silentMs }: TaskRecord): boolean {
+  const lacksData = supply !== null && supply !== 'fed';
+  return isHeartbeat && hasAlerts && expectedMs === null && lacksData && silentMs > beatOverdueMs;
+}
+
+function dataSymptoms(record: TaskRecord): readonly Symptom[] {
+  const { supply, expectedMs, source, receivers, isBehindPeers, isNew } = record;
+  if (hasStoppedBeating(record)) return [{ cause: 'beat-overdue' }];
   if (source?.state === 'gap') return [{ cause: 'source-gap' }];
 
   const expectsRegularData = expectedMs !== 0;

@@ -13,6 +13,8 @@ export interface CurrentFacts {
   readonly hasAlerts: boolean;
   /** It reads only the member's own statistics, so it proves nothing about data from outside. */
   readonly isInternal: boolean;
+  /** It is the task that a dead man's switch listens to, so its data must never pause. */
+  readonly isHeartbeat: boolean;
   /** The error that has stopped it. */
   readonly stop: string | null;
   /** Why a text of its alerts can't be rendered. Only for an original, where that stops the task. */

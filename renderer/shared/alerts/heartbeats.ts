@@ -1,12 +1,10 @@
 /** Tells the events of the task `heartbeat` from incidents. This module has no side effects. */
 import type { Firing } from '../../../member/api/firing-account.ts';
-
-export const heartbeatTask = 'heartbeat';
-
-export const isHeartbeat = ({ task, level }: Firing): boolean => task === heartbeatTask && level === 'INFO';
+import { beatOverdueText, isHeartbeat } from '../../../member/base/rules/heartbeat.ts';
 
 const troubles: Partial<Record<Firing['state'], string>> = {
   stale: 'no member raises it any more',
+  'beat-overdue': `there has been ${beatOverdueText}`,
   silenced: 'it is silenced',
   acknowledged: 'it is acknowledged',
   failing: 'its receiver does not accept it',

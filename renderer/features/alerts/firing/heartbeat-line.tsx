@@ -2,7 +2,8 @@
 import { HeartPulse } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Firing } from '../../../../member/api/firing-account.ts';
-import { heartbeatTask, isHeartbeat, whyStopped } from '../../../shared/alerts/heartbeats.ts';
+import { heartbeatTask, isHeartbeat } from '../../../../member/base/rules/heartbeat.ts';
+import { whyStopped } from '../../../shared/alerts/heartbeats.ts';
 import { useAnswering } from '../../../shared/api/use-live.ts';
 import { openTask } from '../../../shared/app/session.ts';
 import { TroubleLine } from '../../../shared/screen-parts/list-parts.tsx';

@@ -140,3 +140,14 @@ test('only the INFO alerts of the task heartbeat are folded, and one that has st
   expect(screen.getByText('1 heartbeat has stopped:')).toBeTruthy();
   expect(screen.getByRole('tab', { name: 'Firing 3' })).toBeTruthy();
 });
+
+test('a heartbeat whose last beat is too old has stopped, although that beat was delivered', async () => {
+  const { host, pass } = await renderLab('remote-well', { screen: 'alerts' });
+  const beat = { task: 'heartbeat', topic: 'heartbeat', level: 'INFO', delivery: 'delivered', 'beat-overdue': true };
+  host.options.api['GET /alerts/firing'] = () => ({ alerts: [anAlert('a', beat)] });
+  await pass(3_000);
+
+  expect(screen.getByText('1 heartbeat has stopped:').parentElement.textContent).toContain('no beat for over 3 min');
+  expect(screen.getByRole('tab', { name: 'Firing 1' })).toBeTruthy();
+  expect(screen.queryByText('Nothing is firing')).toBeNull();
+});
