@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { createServer, get } from 'node:http';
 import { afterEach, describe, expect, it } from 'vitest';
 import { StateStore } from '../watch/state-store.ts';
 import type { HostState } from '../contract/state.ts';
@@ -143,5 +145,68 @@ describe('a remote cluster', () => {
     const store = connect(all[0]?.url ?? '');
     await store.until(({ members }) => members[0]?.id === 'a', 20_000);
     expect(all[0]?.asked.filter((request) => !request.startsWith('GET '))).toEqual([]);
+  });
+});
+
+describe('an address at which several members answer', () => {
+  /** Passes each request on to the member that `choose` returns. */
+  async function balancer(choose: () => SomeMember): Promise<string> {
+    const server = createServer((request, response) => {
+      const passed = get(choose().url + request.url, { agent: false }, (answer) =>
+        answer.pipe(response.writeHead(answer.statusCode, answer.headers)),
+      );
+      passed.on('error', () => response.destroy());
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    open.push({ close: () => void server.close().closeAllConnections() });
+    return `http://127.0.0.1:${server.address().port}`;
+  }
+
+  async function three(listed = (one: SomeMember) => one): Promise<SomeMember[]> {
+    const all: SomeMember[] = [];
+    for (const id of ['a', 'b', 'c']) all.push(await member(id, () => all.map(listed)));
+    return all;
+  }
+
+  const found = ({ state }: StateStore) =>
+    state.members.map(({ id, api, process }) => `${id} ${api} ${process}`).sort();
+  const direct = (all: readonly SomeMember[]) => all.map(({ id, url }) => `${id} ${url} running`);
+
+  it("is replaced by the members' own addresses, and never stands for a member", async () => {
+    const all = await three();
+    let turn = 0;
+    const url = await balancer(() => all[turn++ % 3]);
+    const store = connect(url);
+    const ids = new Set();
+    store.watch(({ members }) => members.forEach(({ api, id }) => api === url && id !== null && ids.add(id)));
+
+    await expect.poll(() => found(store), { timeout: 20_000 }).toEqual(direct(all));
+    expect([...ids]).toEqual([]);
+  });
+
+  it('is replaced when it first changes to another member, and no name changes its member', async () => {
+    const all = await three();
+    let [chosen] = all;
+    const url = await balancer(() => chosen);
+    const store = connect(url);
+    const owners = new Map();
+    store.watch(({ members }) => members.forEach(({ name, id }) => id !== null && owners.set(`${name} ${id}`, name)));
+    await expect.poll(() => found(store), { timeout: 20_000 }).toEqual(direct(all).with(0, `a ${url} running`));
+
+    chosen = all[1];
+    await expect.poll(() => found(store), { timeout: 20_000 }).toEqual(direct(all));
+    expect(new Set(owners.values()).size).toBe(owners.size);
+  });
+
+  it("is named as the cause if the members' own addresses can't be reached", async () => {
+    const gone = await Promise.all(['a', 'b', 'c'].map((id) => someMember(id, null)));
+    const all = await three((one) => gone.find(({ id }) => id === one.id));
+    let turn = 0;
+    const url = await balancer(() => all[turn++ % 3]);
+    await Promise.all(gone.map(({ stop }) => stop()));
+
+    const store = connect(url);
+    await expect.poll(() => processes(store.state), { timeout: 20_000 }).toEqual(Array(3).fill('unreachable'));
+    for (const { reason } of store.state.members) expect(reason).toMatch(/load balancer.*nothing is listening/);
   });
 });

@@ -26,6 +26,7 @@ import type { ConnectionState, LabMember } from '../contract/state.ts';
 import { isTransientError, pollingClient, retryingClient } from '../watch/api-transport.ts';
 import { accessTo, settingsFor } from './access.ts';
 import { ForeignTopics } from './foreign-topics.ts';
+import { balancerCause, isOwnAddress, otherAnswer } from './load-balancer.ts';
 import { nameFor } from './member-names.ts';
 import { probe } from './probe/probe.ts';
 import { proxyDetour } from './proxy-detour.ts';
@@ -91,6 +92,8 @@ interface RemoteMember {
 export class RemoteCluster {
   private readonly options: RemoteOptions;
   private readonly members = new Map<string, RemoteMember>();
+  /** The entered addresses at which several members have answered. */
+  private readonly balancers = new Set<string>();
   private readonly watch: ClusterWatch;
   private readonly topics = new ForeignTopics();
   private readonly tunnel: TunnelKeeper | null;
@@ -114,6 +117,7 @@ export class RemoteCluster {
       causeOf: () => null,
       onObservations: onNoticed,
       onAlerts: () => undefined,
+      isAnswerOf: (name, view) => this.isAnswerOf(name, view),
       onView: (name, view) => this.handleView(name, view),
       onSampling: (oneIn) => {
         this.eventsOneIn = oneIn;
@@ -313,7 +317,7 @@ export class RemoteCluster {
     member.detour = detour.value;
 
     const { url } = member;
-    const report = await this.probeMember(member);
+    const report = this.withBalancer(member, await this.probeMember(member));
     if (this.isGone(member)) return;
 
     member.report = report;
@@ -336,6 +340,46 @@ export class RemoteCluster {
 
     member.access ??= this.newAccess(member);
     this.watch.open({ name: member.name, url, access: member.access });
+  }
+
+  /** Says why the member is not reached at the address that the user has entered. A member may list that very address. */
+  private withBalancer({ url, via }: RemoteMember, report: ProbeReport): ProbeReport {
+    const isUsable = report.cause === null && !this.balancers.has(url);
+    if (isUsable || !this.balancers.has(via)) return report;
+
+    return { ...report, cause: `${balancerCause(via)} ${report.cause ?? 'This member lists no other.'}` };
+  }
+
+  /** Whether an answer is that of the member with this name. An address at which several answer is replaced by theirs. */
+  private async isAnswerOf(name: string, view: ClusterView): Promise<boolean> {
+    const member = this.members.get(name);
+    if (member === undefined) return false;
+    if (member.url !== member.via || isOwnAddress(member.url, view)) return true;
+
+    const id = view['member-id'];
+    const knownId = memberState(this.options, name)?.id ?? id;
+    // A new ID may be that of a member that has replaced the old one. Only that of a known member proves anything.
+    if (id !== knownId && this.options.store.state.members.some((other) => other.id === id)) {
+      this.replaceBalancer(member, [view]);
+      return false;
+    }
+    if (id === member.view?.['member-id']) return true;
+
+    const other = await otherAnswer(new MemberEndpoint(member.url, member.access ?? {}).api, id);
+    if (this.isGone(member)) return false;
+
+    if (other !== null) this.replaceBalancer(member, [view, other]);
+    return other === null;
+  }
+
+  /** The members are added first, so that none gets the balancer's name, and with it what has been read there. */
+  private replaceBalancer(balancer: RemoteMember, views: readonly ClusterView[]): void {
+    const { name, url } = balancer;
+    this.balancers.add(url);
+    updateMember(this.options, name, () => unknownMember(name, url));
+
+    for (const view of views) this.addListed(balancer, view.members);
+    this.drop(name);
   }
 
   private newAccess({ url, via, detour }: RemoteMember): Required<Access> {
@@ -402,6 +446,8 @@ export class RemoteCluster {
       const answer = await endpoint.api.send(getClusterView, quickRead);
       if (this.isGone(member)) return;
       if (answer.ok) {
+        if (!(await this.isAnswerOf(member.name, answer.value))) return;
+
         this.showView(member, answer.value);
         this.handleView(member.name, answer);
         return;
@@ -484,7 +530,8 @@ export class RemoteCluster {
     this.dropDuplicates(asked, view);
     if (!this.members.has(asked.name)) return;
 
-    this.addListed(asked, view);
+    const others = view.members.filter(({ id }) => id !== view['member-id']);
+    this.addListed(asked, others);
     asked.view = view;
     this.dropRemoved();
   }
@@ -506,17 +553,17 @@ export class RemoteCluster {
     for (const duplicate of sameMember.slice(1)) this.drop(duplicate.name);
   }
 
-  private addListed(asked: RemoteMember, view: ClusterView): void {
+  private addListed(asked: RemoteMember, members: ClusterView['members']): void {
     const { store } = this.options;
     const { protocol } = new URL(asked.url);
     // Members list each other in random order, but the UI and rollouts need a stable order.
-    const listed = view.members.toSorted((a, b) => a.api.localeCompare(b.api, 'en', { numeric: true }));
+    const listed = members.toSorted((a, b) => a.api.localeCompare(b.api, 'en', { numeric: true }));
 
     for (const { id, api } of listed) {
       if (store.state.members.some((member) => member.id === id)) continue;
 
       const url = `${protocol}//${api}`;
-      const isWatched = id === view['member-id'] || [...this.members.values()].some((member) => member.url === url);
+      const isWatched = [...this.members.values()].some((member) => member.url === url);
       if (!isWatched && URL.canParse(url)) this.add(url, asked.via);
 
       // A member that is down can't give its ID, and would not be recognized in the others' lists.

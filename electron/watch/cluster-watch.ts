@@ -90,6 +90,8 @@ export interface ClusterWatchOptions {
   readonly onObservations: (observations: readonly Noticed[]) => void;
   /** Called with the alerts in the state that have changed, oldest first, at most every two seconds. */
   readonly onAlerts: (alerts: readonly AlertRecord[]) => void;
+  /** Resolves with false if this answer may be another member's. It is then dropped. */
+  readonly isAnswerOf?: (name: string, view: ClusterView) => Promise<boolean>;
   /** Called with the member list that a member returned, or with the reason the request failed. */
   readonly onView?: (name: string, view: ApiResult<ClusterView>) => void;
   /** Set for a remote cluster, which is asked less often. Called when only one in this many events is followed. */
@@ -298,9 +300,10 @@ export class ClusterWatch {
   private async fetchView(watched: WatchedMember): Promise<void> {
     const { name } = watched;
     const view = await watched.endpoint.api.send(getClusterView, quickRead);
+    const isInDoubt = view.ok && (await this.options.isAnswerOf?.(name, view.value)) === false;
 
     const isClosed = this.watched.get(name) !== watched;
-    if (isClosed) return;
+    if (isClosed || isInDoubt) return;
 
     const shown = memberState(this.options, name);
     if (view.ok && shown !== undefined) {
