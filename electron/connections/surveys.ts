@@ -3,7 +3,6 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { parseResponse } from '../../member/api/client.ts';
 import { listedWarnings } from '../../member/api/listed-warnings.ts';
 import { getInfluxConfig } from '../../member/api/routes/config.ts';
-import type { LoadHistory } from '../../member/api/routes/load-history.ts';
 import type { Place } from '../../member/base/rules/dbrp-statement.ts';
 import { maskedText } from '../../member/base/secrets/find-secrets.ts';
 import { err, ok, type Result } from '../../member/base/errors/result.ts';
@@ -13,6 +12,7 @@ import { isTransientError, readWithRetry } from '../watch/api-transport.ts';
 import { reportedWarning } from '../watch/member-reports.ts';
 import { memberState, updateMember } from '../watch/member-state.ts';
 import type { StateStore } from '../watch/state-store.ts';
+import type { LoadRecord } from '../watch/survey/load-record.ts';
 import type { SurveyReader } from '../watch/survey/requests.ts';
 import { SubscriptionCheck, type Subscriber } from '../watch/survey/subscription-check.ts';
 import { Surveyor, type ServerFacts } from '../watch/survey/surveyor.ts';
@@ -26,6 +26,8 @@ export interface SurveysOptions {
   readonly cluster: Pick<RemoteCluster, 'endpoint' | 'detourTo' | 'isForeign' | 'doubtAbout'>;
   /** What the user has said about the way to InfluxDB. */
   readonly influxAccess: () => InfluxAccess;
+  /** Where the load of the server at this address is recorded. Without it, each record starts empty. */
+  readonly loadAt?: (url: string) => LoadRecord;
 }
 
 interface SurveyedServer {
@@ -94,11 +96,6 @@ export class Surveys {
     return true;
   }
 
-  /** What has been recorded of an original's load. */
-  loadOf(name: string): LoadHistory {
-    return this.#servers.get(name)?.surveyor.load.history ?? { samples: [], starts: [] };
-  }
-
   close(): void {
     this.#isClosed = true;
     clearInterval(this.#timer);
@@ -134,7 +131,7 @@ export class Surveys {
       } else if (process !== 'running') {
         this.#servers.get(name)?.surveyor.figures.expire();
       } else if (report || cluster.isForeign(name)) {
-        const server = this.#servers.get(name) ?? newSurveyedServer();
+        const server = this.#servers.get(name) ?? newSurveyedServer(this.#options.loadAt?.(member.api));
         this.#servers.set(name, server);
         servers.push([name, server]);
       }
@@ -285,7 +282,7 @@ function mayLackSubscription(server: SurveyedServer): boolean {
   return server.subscriptions.missing({ ...subscriberOf(server), standsStill: () => true }).length > 0;
 }
 
-function newSurveyedServer(): SurveyedServer {
-  const parts = { surveyor: new Surveyor(() => Date.now()), subscriptions: new SubscriptionCheck() };
+function newSurveyedServer(load: LoadRecord | undefined): SurveyedServer {
+  const parts = { surveyor: new Surveyor(() => Date.now(), load), subscriptions: new SubscriptionCheck() };
   return { ...parts, dueAt: null, error: null, influx: null, influxError: null };
 }

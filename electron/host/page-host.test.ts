@@ -1,11 +1,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { ok } from '../../member/base/errors/result.ts';
 import { up } from '../command/run-lab/up-command.ts';
 import { ConnectionRegistry } from '../connections/connection-registry.ts';
 import { memorySecrets } from '../connections/secrets/memory-secrets.ts';
+import { recordedOriginals } from '../connections/testing/recorded-originals.ts';
+import { wireBridge } from '../contract/client/wire-bridge.ts';
 import { windowLink } from '../contract/bridge.ts';
 import { channelText } from '../contract/channels.ts';
 import { encode } from '../contract/codec.ts';
@@ -95,4 +97,46 @@ test('an open connection that reaches no member takes the settings that a comman
 
   page.close();
   await host.value.close();
+});
+
+test("an original's load outlasts a switch of Read-only and a rename, but not Forget", async () => {
+  const recorded = await recordedOriginals();
+  const secrets = memorySecrets();
+  const host = await PageHost.open({ kind: 'browser', programs, secrets, newLink: () => null, onTrouble: vi.fn() });
+  onTestFinished(async () => {
+    await host.value.close();
+    recorded.stop();
+  });
+
+  const bridgeTo = (cluster) => {
+    const prefix = channelText(cluster, '');
+    const wire = wireBridge((text) => page.receive(channelText(cluster, text)));
+    const page = host.value.connect(
+      (text) => text.length > prefix.length && wire.receive(text.slice(prefix.length)),
+      vi.fn(),
+    );
+    wire.opened();
+    return wire.bridge;
+  };
+  const window = bridgeTo(windowLink);
+  const save = (part, before) => {
+    const settings = aConnection({ urls: [recorded.servers[0].url], login: 'none', ...part });
+    return window.request('connections.save', { settings, secrets: {}, before });
+  };
+  const firstSampleIn = async (name) => {
+    const bridge = bridgeTo(name);
+    const read = async () => (await bridge.request('connection.load', { member: '127.0.0.1' })).value?.samples[0];
+    return vi.waitUntil(read, { timeout: 20_000 });
+  };
+
+  await save({ name: 'prod', isReadOnly: true }, null);
+  const first = await firstSampleIn('prod');
+  await save({ name: 'prod', isReadOnly: false }, 'prod');
+  expect(await firstSampleIn('prod')).toEqual(first);
+  await save({ name: 'eu' }, 'prod');
+  expect(await firstSampleIn('eu')).toEqual(first);
+
+  await window.request('connections.remove', { name: 'eu' });
+  await save({ name: 'eu' }, null);
+  expect((await firstSampleIn('eu')).time).not.toBe(first.time);
 });

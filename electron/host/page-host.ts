@@ -14,6 +14,7 @@ import { labHome } from '../system/lab-home.ts';
 import { defaultFolder, newFolder, type LabFolder } from '../lab/storage/lab-folder.ts';
 import type { Programs } from '../system/programs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
+import type { LoadRecords } from '../watch/survey/load-record.ts';
 import { channelServer } from './transport/channel-server.ts';
 import { findDamagedPlans, keepDamagedFiles, leftAlone } from './damaged-files.ts';
 import { ClusterListWatch, listClusters } from './cluster-list.ts';
@@ -55,6 +56,8 @@ export class PageHost implements WireServer {
   private damagedAtStart: readonly string[] = [];
   private readonly book: ConnectionRegistry;
   private readonly connections = new Map<string, ConnectionGateway>();
+  /** By connection. A gateway ends with each change of its settings, but what it has recorded stays. */
+  private readonly loads = new Map<string, LoadRecords>();
   private readonly wire: WireServer;
   private film: string | null;
 
@@ -142,6 +145,7 @@ export class PageHost implements WireServer {
     const gateway = new ConnectionGateway({
       settings,
       secrets: () => this.book.loadSecrets(name),
+      loads: this.loads.get(name),
       onFound: (found) =>
         void this.book
           .remember(settings, found)
@@ -155,6 +159,7 @@ export class PageHost implements WireServer {
       onTrouble,
     });
     this.connections.set(name, gateway);
+    this.loads.set(name, gateway.loads);
     return gateway;
   }
 
@@ -207,7 +212,13 @@ export class PageHost implements WireServer {
    * reconnect with the new settings.
    */
   private connectionsChanged(names: readonly string[]): void {
+    // The names are those of one connection, before and after the change.
+    const [loads] = names.flatMap((name) => this.loads.get(name) ?? []);
+
     for (const name of names) {
+      if (loads !== undefined && this.book.find(name) !== undefined) this.loads.set(name, loads);
+      else this.loads.delete(name);
+
       const gateway = this.connections.get(name);
       this.connections.delete(name);
       void gateway?.close();

@@ -40,6 +40,7 @@ import type { Noticed } from '../../watch/cluster-watch.ts';
 import { jsonOf } from '../../watch/http-call.ts';
 import { memberState } from '../../watch/member-state.ts';
 import { StateStore } from '../../watch/state-store.ts';
+import { LoadRecords, type LoadRecord } from '../../watch/survey/load-record.ts';
 import { withoutLogin, type AskInflux } from '../../watch/subscriptions.ts';
 import { backtestCalls, followBacktest } from '../backtests.ts';
 import type { CallGroup } from '../calls/call-group.ts';
@@ -60,6 +61,8 @@ export interface ConnectionGatewayOptions {
   readonly secrets: () => Promise<ConnectionSecrets>;
   /** Saves the members that were found, for the next start. */
   readonly onFound?: (found: readonly FoundMember[]) => void;
+  /** The load that has been recorded under the connection's earlier settings. */
+  readonly loads?: LoadRecords | undefined;
   readonly host: HostState['host'];
   readonly version: string;
   /** The file that logs every change sent to the remote cluster. */
@@ -76,6 +79,7 @@ const findMembersLimitMs = 20_000;
 
 export class ConnectionGateway implements WireServer {
   readonly store: StateStore;
+  readonly loads: LoadRecords;
   private readonly options: ConnectionGatewayOptions;
   private readonly wire: WireServer;
   private readonly listeners = new Set<(noticed: readonly Noticed[]) => void>();
@@ -98,6 +102,7 @@ export class ConnectionGateway implements WireServer {
     const { settings, host, version, labOf, programs, checksOutputs, onTrouble } = options;
     this.options = options;
     this.found = settings.found ?? [];
+    this.loads = options.loads ?? new LoadRecords();
     this.views = new ViewProgram(programs);
     this.store = new StateStore(connectionHost(settings, host, version));
     this.rollouts = new Rollouts({
@@ -208,8 +213,17 @@ export class ConnectionGateway implements WireServer {
       logs: this.logs,
       onNoticed,
     });
-    this.surveys = new Surveys({ store: this.store, cluster: this.cluster, influxAccess: () => this.influxAccess });
+    this.surveys = new Surveys({
+      store: this.store,
+      cluster: this.cluster,
+      influxAccess: () => this.influxAccess,
+      loadAt: (url) => this.loadAt(url),
+    });
     this.surveys.follow((member) => this.budgetOf(member));
+  }
+
+  private loadAt(url: string): LoadRecord {
+    return this.loads.of(url, this.settings.tunnel?.host);
   }
 
   private stopIfUnused(): void {
@@ -271,7 +285,7 @@ export class ConnectionGateway implements WireServer {
         if (endpoint === null) throw new HostFailure('unreachable', `${reading.member} is not responding`);
         return this.logs.read(reading, endpoint);
       },
-      'connection.load': async ({ member }) => this.surveys?.loadOf(member) ?? { samples: [], starts: [] },
+      'connection.load': async ({ member }) => this.loadAt(memberState(this, member)?.api ?? '').history,
       'connection.stopLog': async () => {
         this.logs.stopReading();
         return null;

@@ -28,7 +28,7 @@ export class LoadRecord {
     { received, memoryBytes, shown }: Pick<ServerFigures, 'received' | 'memoryBytes' | 'shown'>,
     tasks: readonly CountedTask[],
   ): void {
-    if (received === null || received.at === this.#last?.at) return;
+    if (received === null || received.at <= (this.#last?.at ?? -Infinity)) return;
 
     const startedAt = shown?.startedAt ?? null;
     const isNewStart = startedAt !== null && startedAt > (this.#starts.at(-1) ?? -Infinity) + sameStartMs;
@@ -43,6 +43,19 @@ export class LoadRecord {
     };
     this.#samples = [...this.#samples.filter(({ time }) => Date.parse(time) > now.at - keptMs), sample];
     this.#last = now;
+  }
+}
+
+/** The records of one connection's servers. They outlast a change of its settings, which starts new surveys. */
+export class LoadRecords {
+  readonly #records = new Map<string, LoadRecord>();
+
+  /** Behind another SSH host, the same address can be another machine. */
+  of(url: string, sshHost: string | undefined): LoadRecord {
+    const key = `${url} ${sshHost ?? ''}`;
+    const record = this.#records.get(key) ?? new LoadRecord();
+    this.#records.set(key, record);
+    return record;
   }
 }
 

@@ -48,7 +48,7 @@ const bytesPerSecond = 8_000;
 export class Surveyor {
   readonly #summaries = new WeakMap<readonly Route[], RouteSummary>();
   readonly figures = new ServerFigures();
-  readonly load = new LoadRecord();
+  readonly load: LoadRecord;
   readonly outage = new InfluxOutage();
   /** How often to read. It grows with the size of the list of tasks. */
   everyMs = usualEveryMs;
@@ -60,7 +60,8 @@ export class Surveyor {
   /** How far the server's clock is ahead. */
   #aheadMs = 0;
 
-  constructor(now: () => number) {
+  constructor(now: () => number, load = new LoadRecord()) {
+    this.load = load;
     this.#now = now;
   }
 
