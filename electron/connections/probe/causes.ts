@@ -51,6 +51,7 @@ function stepCause({ step, code, text }: ProbeFailure, url: URL, platform: NodeJ
     case 'login':
       if (code === 'protected') return `The member is running, but serves only its own computer. ${protectedRemedy}`;
       if (code === 'no-login') return 'The member asks for a login. Enter a user and a password, or a token.';
+      if (code === 'forbidden') return 'The member refuses to list its tasks, with status 403. It may want a login.';
       return code === '403'
         ? 'The login is correct, but this user is not allowed to read tasks.'
         : 'The member refused the login. Check the user and the password or token.';
@@ -92,6 +93,8 @@ function kapacitorCause(code: string, text: string, port: number, protocol: stri
   if (code === 'no-answer')
     return 'The member accepts connections but does not respond. It may be frozen or overloaded.';
   if (code === 'needs-tls') return `Port ${port} expects TLS. Try the address with https:// instead of http://.`;
+  if (code === 'refused-name')
+    return `The member does not accept the name ${text}, which a reverse proxy may have set. Add it to [http] allowed-origins in kapacitor.conf.`;
   if (code === 'redirect')
     return `This address redirects to ${text}. If that is the member, use that address. A login page in front of it must let the API through.`;
   if (['502', '503', '504'].includes(code))

@@ -7,6 +7,7 @@ import type { ProbeReport, ProbeStepName } from '../../contract/connections.ts';
 import { answerLookups } from '../testing/held-lookup.ts';
 import { testAuthority } from '../testing/certificates.contract.ts';
 import { aConnection } from '../../contract/testing/states.ts';
+import { refusal } from '../../../member/http/origin-check.ts';
 import { explainFailure } from './causes.ts';
 import { probe, type ProbeOptions } from './probe.ts';
 
@@ -173,6 +174,20 @@ describe('a probe', () => {
     const report = await probed(`http://localhost:${port}`, { settings, secrets: { password } });
     expect([failedStep(report), report.cause]).toEqual(['login', expect.stringContaining(cause)]);
     expect(JSON.stringify(report)).not.toContain(password === 'wrong' ? 'wrong' : 'right"');
+  });
+
+  it.each([
+    [{ login: 'none' }, { host: 'lb' }, /does not accept the name lb, .*allowed-origins/],
+    [viewer, { host: 'lb' }, /does not accept the name lb, .*allowed-origins/],
+    [viewer, { origin: 'https://lb' }, /does not accept the name https:..lb, .*allowed-origins/],
+    [{ login: 'none' }, { site: 'cross-site' }, /^The member refuses to list its tasks/],
+  ])('does not blame the permissions of %j if the member refuses %j', async (login, arrival, cause) => {
+    const error = refusal({ allowedOrigins: [], hosts: [] }, { path: '/kapacitor/v1/tasks', ...arrival });
+    const port = await listening(
+      createServer((_request, response) => response.writeHead(403).end(JSON.stringify({ error }))),
+    );
+    const report = await probed(`http://localhost:${port}`, { settings: aConnection(login) });
+    expect(report.cause).toMatch(cause);
   });
 
   it.each([{ login: 'none' }, viewer])('asks for a login, and blames none, if %j has no secret', async (login) => {

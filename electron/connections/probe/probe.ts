@@ -100,10 +100,14 @@ function refusalOf(answer: HttpAnswer, options: ProbeOptions): ProbeFailure {
   if (status >= 400 && /(?:SSL|client) certificate/i.test(body)) return { step: 'tls', code: 'BAD_CERTIFICATE', text };
   if (/HTTP request (?:was sent )?to (?:an )?HTTPS/i.test(body)) return { step: 'kapacitor', code: 'needs-tls', text };
 
+  const refusedName =
+    status === 403 ? /\b(?:host|origin) (\S{1,300}) is not [^;]{1,40}; add it to/.exec(body)?.[1] : undefined;
+  if (refusedName !== undefined) return { step: 'kapacitor', code: 'refused-name', text: refusedName };
+
   const hasLogin = options.settings.login !== 'none' && !lacksSecret(options);
   if (status === 401) return { step: 'login', code: hasLogin ? '401' : 'no-login', text: body };
 
   const isFromMember = versionIn(answer) !== null || body.startsWith('{');
-  if (status === 403 && isFromMember) return { step: 'login', code: '403', text: body };
+  if (status === 403 && isFromMember) return { step: 'login', code: hasLogin ? '403' : 'forbidden', text: body };
   return { step: 'kapacitor', code: String(status), text };
 }
