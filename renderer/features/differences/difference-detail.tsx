@@ -92,7 +92,7 @@ export function DifferenceDetail({ row, title, chosen, canSync, onChoose }: Diff
       )}
       {canSync && chosen !== undefined && (
         <p className="flex items-center gap-2 text-ink-2">
-          <Icon of={RotateCw} size={14} /> {sideEffect(item, targets, isLab)}
+          <Icon of={RotateCw} size={14} /> {sideEffect(item, chosen, targets, isLab)}
         </p>
       )}
     </ChangeDetail>

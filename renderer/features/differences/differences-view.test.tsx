@@ -124,7 +124,9 @@ test('a version that has changed since the review is not written, but shown', as
   await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
   await lab.pass(200);
 
-  expect(screen.getByText(/^Did not sync kapacitor-3: it has changed since you reviewed it/)).toBeTruthy();
+  expect(
+    screen.getByText(/^Did not sync kapacitor-3: the version on kapacitor-1 has changed since you reviewed it/),
+  ).toBeTruthy();
   await lab.user.click(rows().getByText('Changed since your review. Review it again'));
   expect(screen.getByRole('radio', { name: /^kapacitor-1 and kapacitor-3/ })).toBeTruthy();
 });

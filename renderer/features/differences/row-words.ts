@@ -49,14 +49,39 @@ export const consequences: Readonly<Record<ComparedItem['kind'], string>> = {
 };
 
 /** What happens on the members that change. */
-export function sideEffect({ kind, texts }: ComparedItem, targets: readonly string[], isLab: boolean): string {
+export function sideEffect(
+  { kind, texts }: ComparedItem,
+  chosen: Version,
+  targets: readonly string[],
+  isLab: boolean,
+): string {
   if (kind === 'option')
     return isLab
       ? `${withVerb(targets, 'restarts', 'restart')}.`
       : 'It takes effect at once, and overrides kapacitor.conf.';
+  if (kind === 'task')
+    return taskEffect(
+      chosen.text,
+      targets.map((member) => texts[member] ?? null),
+    );
   if (targets.every((member) => texts[member] === null)) return 'It is created there.';
   if (kind === 'template') return 'Tasks that use this template change too.';
-  return kind === 'handler'
-    ? 'The handler applies to all future alerts in its topic.'
-    : 'The task restarts there, and its counters are reset.';
+  return 'The handler applies to all future alerts in its topic.';
+}
+
+/** A task's text begins with its status. */
+const isEnabled = (text: string | null): boolean => text?.startsWith('status: enabled') === true;
+
+function taskEffect(wanted: string, present: readonly (string | null)[]): string {
+  const isNew = present.every((text) => text === null);
+  const isRunning = present.some(isEnabled);
+
+  if (isEnabled(wanted)) {
+    if (isNew) return 'It is created there.';
+    return isRunning
+      ? 'The task restarts there, and its counters are reset.'
+      : 'The task is enabled there, and starts.';
+  }
+  if (isNew) return 'It is created there, and stays disabled.';
+  return isRunning ? 'The task is disabled there, and raises no more alerts.' : 'The task stays disabled there.';
 }

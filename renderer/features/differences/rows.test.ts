@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { aMember } from '../../../electron/contract/testing/states.ts';
-import { rowNote } from './row-words.ts';
+import { rowNote, sideEffect } from './row-words.ts';
 import { itemCommand, oddMember, rowsOf, startsTicked, stepsFor, suggestedVersion, versionOn } from './rows.ts';
 
 const item = (kind, id, ...texts) => ({
@@ -64,4 +64,15 @@ test('the command for a step names its member', () => {
   expect(itemCommand(member, { kind: 'task', id: 'cpu' })).toBe(
     `kapacitor -url ${member.api} define cpu -tick cpu.tick`,
   );
+});
+
+test.each([
+  ['enabled', 'enabled', 'The task restarts there, and its counters are reset.'],
+  ['enabled', 'disabled', 'The task is disabled there, and raises no more alerts.'],
+  ['disabled', 'enabled', 'The task is enabled there, and starts.'],
+  ['disabled', 'disabled', 'The task stays disabled there.'],
+  [null, 'disabled', 'It is created there, and stays disabled.'],
+])('says what a sync from %s to %s does to a task', (before, after, effect) => {
+  const [row] = rows(item('task', 'a', `status: ${after}\nnew`, before && `status: ${before}\nold`));
+  expect(sideEffect(row.item, versionOn(row, 'k1'), ['k2'], false)).toBe(effect);
 });

@@ -42,7 +42,7 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
     show({ state: 'running', text: `Changing ${member}` });
     const answer = await bridge.request('align.run', { member, like, only, ...more });
     const error = errorOf(answer);
-    if (error === changedSinceReview) {
+    if (error === changedSinceReview(member) || error === changedSinceReview(like)) {
       show({ state: 'failed', text: 'Changed since your review. Review it again' });
       showNote({ title: `Did not sync ${member}: ${error}. Review the new difference.`, icon: CircleX, tone: 'bad' });
       return false;
