@@ -52,9 +52,9 @@ test('names the costliest rule with the time of its save, and marks starts and e
 test('a lost connection keeps the lines, and shows no value as the current one', async () => {
   const { host, pass } = await slowCluster();
   for (const member of host.cluster.state.members)
-    host.cluster.set({ part: 'member', value: { ...member, process: 'unreachable' } });
+    host.cluster.set({ part: 'member', value: { ...member, process: 'unreachable', seenAt: Date.now() } });
   await pass(1_000);
 
-  expect(screen.getByText(/is unknown since 14:35/)).toBeTruthy();
+  expect(screen.getByText(/has not responded since 14:36\S* Its load is shown up to 14:35/)).toBeTruthy();
   expect(screen.getByRole('group', { name: 'CPU, % of a core' }).textContent).not.toContain(' 77');
 });

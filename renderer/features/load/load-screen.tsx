@@ -90,11 +90,14 @@ export default function LoadScreen(): ReactElement {
 }
 
 /** Why a member's line doesn't reach the present. Undefined if it does. */
-function gapText({ shownName, responds, value, error }: MemberLoad, now: number): string | undefined {
+function gapText({ shownName, responds, seenAt, value, error }: MemberLoad, now: number): string | undefined {
+  // The load is read only while this screen is open, so the line may end long before the member's last answer.
   const last = value?.samples.at(-1);
-  const since = last === undefined ? '' : ` since ${dayAndTime(Date.parse(last.time), now)}`;
+  const known =
+    last === undefined ? 'Its load is unknown.' : `Its load is shown up to ${dayAndTime(Date.parse(last.time), now)}.`;
 
-  if (!responds) return `The load of ${shownName} is unknown${since}, because it is not responding.`;
+  if (!responds)
+    return `${shownName} has not responded${seenAt === null ? '' : ` since ${dayAndTime(seenAt, now)}`}. ${known}`;
   if (error?.code === 'not-found') return `${shownName} keeps no history of its load. That needs release 1.0.0.`;
-  return error === null ? undefined : `The load of ${shownName} is unknown${since}: ${error.message}.`;
+  return error === null ? undefined : `${shownName} could not be read: ${error.message}. ${known}`;
 }

@@ -19,6 +19,8 @@ export interface MemberLoad extends Live<LoadHistory> {
   readonly shownName: string;
   readonly isOriginal: boolean;
   readonly responds: boolean;
+  /** When it has last answered. Null if it never has. */
+  readonly seenAt: number | null;
 }
 
 export interface SavedRule {
@@ -53,6 +55,7 @@ export function useLoads(): readonly MemberLoad[] {
     ...(lives[at] ?? nothingYet),
     shownName: shownName(member.name),
     responds: members[at]?.process === 'running',
+    seenAt: members[at]?.seenAt ?? null,
   }));
 }
 
