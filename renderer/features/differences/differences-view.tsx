@@ -133,7 +133,7 @@ function Body({
     ),
     ...findings.all.map(({ key, title, note }) => ({ key, group: kindGroups.option, title, note, isTicked: null })),
   ];
-  useReportedDifference(listed.length > 0);
+  useReportedDifference('all', listed.length > 0);
 
   const chosen = listed.find(({ key }) => key === wanted) ?? listed[0];
   const row = rows.find(({ key }) => key === chosen?.key);

@@ -13,6 +13,7 @@ import { discardNewTask, openNewRule, useIsNewRuleOpen, useNewTask } from '../..
 import { greyWhenStale, ReadAge, UnknownList } from '../../shared/screen-parts/list-parts.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-parts/screen-header.tsx';
 import { Named } from '../../shared/tasks/rule-names.tsx';
+import { useReportedDifference } from '../../shared/verdict/known-differences.ts';
 import { counted, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -31,6 +32,8 @@ import { TaskPage } from './page/task-page.tsx';
 import { useRunTests } from './project/run-tests.tsx';
 import { mergeTemplates, type TemplateRow } from './task-rows.ts';
 
+const differs = ({ diagnoses }: HealthRow): boolean => diagnoses.some(({ kind }) => kind === 'differs');
+
 export default function TasksScreen(): ReactElement {
   const isNewTaskShown = useNewTask()?.isShown === true;
   const isNewRuleOpen = useIsNewRuleOpen();
@@ -40,6 +43,7 @@ export default function TasksScreen(): ReactElement {
 
   // A row says how a task or template fares on all members. Its `model` is the definition that most of them have.
   const taskRows = useHealth(members);
+  useReportedDifference('tasks', taskRows?.some(differs) ?? null);
   const templateRows = useTemplateRows(members);
   const taskModels = useMemo(() => (taskRows ?? []).map(({ model }) => model), [taskRows]);
   const templateModels = useMemo(() => templateRows.map(({ model }) => model), [templateRows]);

@@ -21,21 +21,28 @@ const codes: ReadonlySet<string> = new Set([
   'task-on-too-few',
 ]);
 
-/** By cluster: what the last screen that has compared its members has found. */
-const useLastFindings = create<Readonly<Record<string, boolean | undefined>>>(() => ({}));
+/** What a screen compares. Differences compares `all`, so its finding replaces the others. */
+type Compared = 'all' | 'tasks' | 'options';
+
+/** By cluster: what the screens that compare its members have last found. */
+const useLastFindings = create<Readonly<Record<string, Partial<Record<Compared, boolean>> | undefined>>>(() => ({}));
 
 /** Notes what a screen has found. Null says nothing. */
-export function useReportedDifference(isDifferent: boolean | null): void {
+export function useReportedDifference(compared: Compared, isDifferent: boolean | null): void {
   const cluster = useSession((state) => state.cluster);
   useEffect(() => {
-    if (isDifferent !== null) useLastFindings.setState({ [cluster]: isDifferent });
-  }, [cluster, isDifferent]);
+    if (isDifferent === null) return;
+
+    useLastFindings.setState((all) => ({
+      [cluster]: { ...(compared !== 'all' && all[cluster]), [compared]: isDifferent },
+    }));
+  }, [cluster, compared, isDifferent]);
 }
 
 /** In an exercise, the student must find the difference. */
 export function useIsDifferenceKnown(): boolean {
   const cluster = useSession((state) => state.cluster);
-  const isFound = useLastFindings((all) => all[cluster] === true);
+  const isFound = useLastFindings((all) => Object.values(all[cluster] ?? {}).includes(true));
   const isReported = useVerdict(({ problems }) => problems.some(({ code }) => codes.has(code)));
   const isExercise = useHost(({ exercise }) => exercise !== undefined);
   const isPast = useIsPast();

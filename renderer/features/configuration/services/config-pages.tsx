@@ -61,7 +61,7 @@ export function ConfigPages({ configs, member, filter }: ConfigPagesProps): Reac
   const [saveCount, setSaveCount] = useState(0);
 
   const isDifferent = services.some(serviceDiffers) || allInFile.some(differs);
-  useReportedDifference(member === null ? isDifferent : null);
+  useReportedDifference('options', member === null ? isDifferent : null);
 
   const markOf = (service: Service): ServiceMark => {
     if (drafts.has(service)) return 'edited';

@@ -43,3 +43,24 @@ test('a task stays in the list when the only member that has it is lost', async 
   expect(screen.getByRole('row', { name: /^lonely/ }).textContent).toContain('Running nowhere');
   expect(screen.getByRole('row', { name: /^door/ }).textContent).not.toMatch(/nowhere|missing/);
 });
+
+test('the sidebar has Differences while Tasks says that a task differs', async () => {
+  const { host, pass } = await renderLab('remote-well', { screen: 'tasks' });
+  const [first] = host.cluster.state.members;
+  const sidebar = () => screen.getByRole('navigation', { name: 'Main' }).textContent;
+
+  for (const isDifferent of [true, false]) {
+    host.options.api['GET /tasks'] = ({ member }) => ({
+      tasks: [
+        {
+          ...aTask('door'),
+          ...(isDifferent && member === first.name && { script: 'stream|from()', modified: '2026-01-02T03:04:05Z' }),
+        },
+      ],
+    });
+    readAgain();
+    await pass(3_000);
+    expect(screen.getByRole('row', { name: /^door/ }).textContent.includes('Differs')).toBe(isDifferent);
+    expect(sidebar().includes('Differences')).toBe(isDifferent);
+  }
+});
