@@ -3,7 +3,7 @@
  * first the owners of the scenario's topic, in rank order, then the other members. `{newest}` is the member that joined
  * last, and `{previous}` the one before it. This module has no side effects.
  */
-import { ownersOf } from '../../../member/alerts/step/owners.ts';
+import { ownersOf } from '../../../member/base/cluster/owner-ranking.ts';
 import { memberId } from '../../../member/base/cluster/ids.ts';
 import { preciseText } from '../../../member/base/time/duration.ts';
 import type { AlertAccount } from '../../contract/alert-account.ts';

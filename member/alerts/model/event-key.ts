@@ -4,7 +4,7 @@
  * stored and sent, so their form must never change.
  */
 import { formatRfc3339 } from '../../base/time/rfc3339.ts';
-import { textHash } from './murmur3.ts';
+import { textHash } from '../../base/values/murmur3.ts';
 import type { EventFacts, EventRef } from '../../base/cores/observation.ts';
 import { isNodeKind, type Publication } from './publication.ts';
 

@@ -3,7 +3,7 @@
  * member knows what the receivers were last told, and a `group` handler needs no stored state of its own (rule D39).
  */
 import { levelOfRank, levelRank } from './level.ts';
-import { textHash } from './murmur3.ts';
+import { textHash } from '../../base/values/murmur3.ts';
 import type { Level } from './publication.ts';
 
 /** The alerts that one event of a group stands for. */

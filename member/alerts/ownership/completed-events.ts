@@ -5,7 +5,7 @@
  */
 import type { Millis } from '../../base/time/deadline.ts';
 import type { MemberId } from '../../base/cluster/ids.ts';
-import { textHash } from '../model/murmur3.ts';
+import { textHash } from '../../base/values/murmur3.ts';
 import { tell } from '../peers/queues.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepContext, StepState } from '../step/state.ts';

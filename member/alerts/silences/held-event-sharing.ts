@@ -7,7 +7,7 @@
 import type { MemberId } from '../../base/cluster/ids.ts';
 import { heldRowKey, type Held, type Unsent } from '../model/copy.ts';
 import { levelRank } from '../model/level.ts';
-import { textHash } from '../model/murmur3.ts';
+import { textHash } from '../../base/values/murmur3.ts';
 import type { Publication } from '../model/publication.ts';
 import { queueHeld, unqueueHeld } from '../peers/queues.ts';
 import type { PeersState } from '../peers/state.ts';

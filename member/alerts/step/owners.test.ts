@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { memberId } from '../../base/cluster/ids.ts';
-import { ownersOf } from './owners.ts';
+import { ownersOf } from '../../base/cluster/owner-ranking.ts';
 
 const A = memberId('f74f3547-efaf-4e6e-8b05-fb12b19f8287');
 const B = memberId('13eeefdd-41b5-453f-928e-cb9c55fd2a5d');

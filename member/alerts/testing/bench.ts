@@ -12,7 +12,7 @@ import type {
 import { createAlerts, type Alerts } from '../alerts.ts';
 import type { HandlerEffect, HandlerSpec, MatchContext } from '../model/event.ts';
 import type { AttemptFailure } from '../model/handler-port.ts';
-import { ownersOf } from '../step/owners.ts';
+import { ownersOf } from '../../base/cluster/owner-ranking.ts';
 import type { AlertsState } from '../state.ts';
 
 export const A = memberId('f74f3547-efaf-4e6e-8b05-fb12b19f8287');

@@ -1,6 +1,6 @@
 /** Tells which handlers a service test says something about. */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
-import { textHash } from '../../alerts/model/murmur3.ts';
+import { textHash } from '../../base/values/murmur3.ts';
 import { chosenEntry, findServiceEntry } from '../assumed-services.ts';
 import { optionOf } from '../check/routes.ts';
 import type { HandlerEnvironment } from '../environment.ts';

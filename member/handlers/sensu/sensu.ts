@@ -1,5 +1,5 @@
 /** `sensu`: sends a check result to Sensu's socket, which responds with `ok`. */
-import { textHash } from '../../alerts/model/murmur3.ts';
+import { textHash } from '../../base/values/murmur3.ts';
 import { list, needed, text } from '../../base/config/config-fields.ts';
 import { err, ok } from '../../base/errors/result.ts';
 import { goQuote } from '../../base/go/go-quote.ts';

@@ -1,6 +1,6 @@
 /** Picks a message's partition as Kapacitor 1.8 does, so that an alert stays in its partition after a move to a member. */
 import type { ICustomPartitioner } from 'kafkajs';
-import { murmur3 } from '../../alerts/model/murmur3.ts';
+import { murmur3 } from '../../base/values/murmur3.ts';
 import { crc32 } from '../../base/bytes/crc32.ts';
 import type { PartitionHash } from '../../handlers/ports.ts';
 

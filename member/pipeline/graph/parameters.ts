@@ -1,5 +1,5 @@
 /** Reads what a script has set on a node, so that the nodes of two versions of the script can be compared. */
-import { textHash } from '../../alerts/model/murmur3.ts';
+import { textHash } from '../../base/values/murmur3.ts';
 import { isObject } from '../../base/values/shape.ts';
 import { spend } from '../../base/cores/work.ts';
 import { statefulFunctions } from '../../tick/lambda/program.ts';

@@ -5,7 +5,7 @@
  * `live-run.ts` creates one for each run. It hands the stored rows to the nodes that they belong to, and deletes the
  * rest. One row lists the nodes, and `group-store.ts` writes the others.
  */
-import { textHash } from '../../alerts/model/murmur3.ts';
+import { textHash } from '../../base/values/murmur3.ts';
 import { never, type Millis } from '../../base/time/deadline.ts';
 import type { JsonValue } from '../../base/cores/store.ts';
 import type { Dbrp } from '../task-types.ts';

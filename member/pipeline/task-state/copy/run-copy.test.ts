@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { textHash } from '../../../alerts/model/murmur3.ts';
+import { textHash } from '../../../base/values/murmur3.ts';
 import { randomBelow, seededRandom } from '../../../base/cores/random.ts';
 import { CopyingScript } from '../../testing/copying-script.ts';
 
