@@ -62,7 +62,9 @@ test.for(table)('the app and apply agree about %s', async ([, route, edit, expec
 
 function byKind(named) {
   const groups = Object.entries(Object.groupBy(named, ([kind]) => kind));
-  return Object.fromEntries(groups.map(([kind, pairs]) => [kind, [...new Set(pairs.map(([, id]) => id))].sort()]));
+  return Object.fromEntries(
+    groups.map(([kind, pairs]) => [kind, [...new Set(pairs.map(([, id]) => String(id)))].sort()]),
+  );
 }
 
 function intentFor(to, wiring) {

@@ -90,7 +90,7 @@ async function fetchVersions(connection: Connection, id: string): Promise<readon
     throw failed('this server keeps no versions; members of Kapacitor Lab 1.0.0 and later do');
 
   // The member's own answer is trusted to have this shape, so that the command starts without a schema library.
-  return connection.objectIn(reply, `GET ${versionsOfTaskPath(id)}`)['versions'] as unknown as readonly TaskVersion[];
+  return connection.objectIn(reply, `GET ${versionsOfTaskPath(id)}`)['versions'] as readonly TaskVersion[];
 }
 
 function pick(all: readonly TaskVersion[], id: string, number: string): TaskVersion {
