@@ -1,5 +1,7 @@
 /**
- * If gossip and RPC have the same name, the member's record also has the IP address that this name has on the member
+ * A member's record: what the others know about it, such as its addresses.
+ *
+ * If gossip and RPC have the same host name, the record also has the IP address that this name has on the member
  * itself. The others store it and call it there. Such a call names the member that it is meant for, and any other
  * refuses it. While that address doesn't answer, they also try the name. Why: after a pod has moved, DNS gives its old
  * address for half a minute.

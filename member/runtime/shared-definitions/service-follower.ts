@@ -15,7 +15,7 @@
  * it keeps what it has, warns, and tries again every 5 s. With a full disk, it follows in memory.
  *
  * A local save is marked with the stamp of the entry that the member had, and only a later entry replaces it. Why: a
- * key that was saved while the option was off must not lose to an older one.
+ * key that was saved while `share-services` was off must not lose to an older one.
  */
 import type { Millis } from '../../base/time/deadline.ts';
 import { digest } from '../../base/bytes/digest.ts';
