@@ -1,6 +1,5 @@
 /** Combines what the members say is firing, and puts it in words, for the window and for `kapacitor firing`. */
 import { atOnce, sortedInSteps, type Steps } from '../base/cores/steps.ts';
-import { beatOverdueText } from '../base/rules/heartbeat.ts';
 import type { FiringAlert, RefusedRecoveries } from './firing.ts';
 
 export function firingKey({ topic, id }: Pick<FiringAlert, 'topic' | 'id'>): string {
@@ -162,7 +161,7 @@ export function stateText({ state, failure, silence, acknowledgement }: Firing, 
   const words: Partial<Record<AlertState, string>> = {
     'no-owner': 'Waiting: no owner has it',
     stale: 'Stale: nothing can end it',
-    'beat-overdue': `Stopped: ${beatOverdueText}`,
+    'beat-overdue': 'Stopped: no recent beat',
     'no-handler': 'No handler gets it',
     forwarded: 'Passed on to another topic',
     waiting: 'Being sent',

@@ -280,8 +280,7 @@ export const causes = {
     wording: () => ({ says: is('silenced completely') }),
   },
   'beat-overdue': {
-    state: 'blind',
-    shown: ['silent', 'Heartbeat has stopped'],
+    ...silent,
     text: pauseText,
     warning: {
       code: 'heartbeat-stopped',
