@@ -35,8 +35,8 @@ steps:
 
   - title: Gossip to more members
     text: >-
-      We raise `gossip-members` to its default, **3**. That sends more packets at once. With three members, the time
-      differs **only by chance**. The option pays off in a large cluster.
+      We raise `gossip-members` to its default, **3**. That sends more packets at once. With three members, chance
+      plays a large part, so the time **may fall or rise**. The option pays off in a large cluster.
     notes: In so small a cluster, one round reaches nearly everybody anyway, so this time may be longer or shorter than the last.
     do:
       - set: { cluster.gossip-members: 3 }
