@@ -65,6 +65,10 @@ test('a handler that is created, edited, tested and deleted in the window is the
 }) => {
   const { page } = lab;
   await membersOfLab(lab);
+  // With an open alert, a handler that gets another address asks who is told its OK.
+  await lab.goTo('Alerts');
+  await lab.runFromPalette('raise web-04', 'Raise an alert for web-04');
+  await lab.alerts.choose('CRITICAL', 'cpu_high:web-04');
   await lab.goTo('Topics and handlers');
   await page.getByRole('button', { name: 'New handler', exact: true }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('slack-ops');
@@ -76,13 +80,17 @@ test('a handler that is created, edited, tested and deleted in the window is the
   await page.getByRole('button', { name: 'YAML' }).click();
   await expect(page.getByRole('textbox', { name: 'YAML of slack-ops' })).toContainText("channel: '#night'");
   await page.getByRole('button', { name: 'Save handler' }).click();
+  const question = page.getByRole('alertdialog', { name: 'Save slack-ops?' });
+  await expect(question).toContainText('cpu_high:web-04');
+  await question.getByRole('radio', { name: /^Tell only the new address/ }).check();
+  await question.getByRole('button', { name: 'Save', exact: true }).click();
   await everywhere(lab, 'slack-ops', { channel: '#night' });
 
   await page.getByRole('button', { name: 'Send test alert' }).click();
   await expect(page.getByRole('status', { name: 'Outcome of the test' })).toHaveText(
     /^Delivered by kapacitor-\d, the first owner\. The inbox responded in /,
   );
-  await expect(page.getByRole('group', { name: 'Slack, #night' })).toContainText(
+  await expect(page.getByRole('group', { name: 'Slack, #night' }).filter({ hasText: 'testing' })).toContainText(
     'testing cpu-alerts:slack-ops is CRITICAL',
   );
 
