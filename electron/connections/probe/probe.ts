@@ -53,8 +53,8 @@ function lacksSecret({ settings: { login }, secrets }: ProbeOptions): boolean {
 async function greet(steps: ProbeSteps, options: ProbeOptions): Promise<Pick<ProbeReport, 'version'> | ProbeFailure> {
   const ping = await steps.get(pingPath);
   if (!ping.ok) return ping.error;
-  // A second wrong login would only count against the user.
-  if (ping.value.status === 401) return refusalOf(ping.value, options);
+  // A second wrong login would only count against the user. A proxy answers 5xx if it can't reach the member.
+  if (ping.value.status === 401 || ping.value.status >= 500) return refusalOf(ping.value, options);
 
   const list = await steps.get(listOneTask.path);
   if (!list.ok) return list.error;
