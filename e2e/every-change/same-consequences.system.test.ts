@@ -63,7 +63,10 @@ test.for(table)('the app and apply agree about %s', async ([, route, edit, expec
 function byKind(named) {
   const groups = Object.entries(Object.groupBy(named, ([kind]) => kind));
   return Object.fromEntries(
-    groups.map(([kind, pairs]) => [kind, [...new Set(pairs.map(([, id]) => String(id)))].sort()]),
+    groups.map(([kind, pairs]) => [
+      kind,
+      [...new Set(pairs.map(([, id]) => String(id)))].sort((a, b) => a.localeCompare(b)),
+    ]),
   );
 }
 
