@@ -93,12 +93,12 @@ test('the guides about a lab print what they show', async ({ shell }) => {
   await shell.play('window.md');
   await shell.play('first-steps.md');
   await shell.prepare('kapacitor-lab fault incident web-03 none && kapacitor-lab inbox wait level=OK');
-  await shell.play('scenarios.md');
+  await shell.play('scenarios.md#write-your-own');
   await shell.play('rules.md');
   await shell.prepare('rm -r tasks tests');
   await shell.prepare('kapacitor-lab init alert-rules');
   await shell.play('projects.md', { replace: { 'check .': 'check tasks templates' } });
-  await shell.play('exercises.md');
+  await shell.play('scenarios.md#hand-out-a-lab');
 });
 
 test('write-a-rule.md prints what it shows', async ({ shell }) => {
@@ -169,7 +169,7 @@ test('the guides about one member print what they show', async ({ shell, member 
   const { api } = await member();
   shell.variables['KAPACITOR_URL'] = api;
   await deployRules(shell, api);
-  await shell.play('upgrading.md');
+  await shell.play('maintenance.md#upgrading');
   await fillDisk(shell, api, 'web-01');
   await shell.play('../reference/delivery-guarantees.md');
   await shell.play('troubleshooting.md');
@@ -373,11 +373,11 @@ async function repairAndChange(site, answers) {
   });
 }
 
-test('setup-by-hand.md sets up three servers that page', async ({ shell, atEnd }) => {
+test('the steps by hand in operating.md set up three servers that page', async ({ shell, atEnd }) => {
   test.skip(!hasInfluxd, 'needs influxd (Debian: influxdb)');
   const site = await openSite(shell, atEnd);
   await followByHand(site);
-  await shell.play('setup-by-hand.md#5-check-the-cluster');
+  await shell.play('operating.md#check-the-cluster');
   await shell.play('alerts.md#test-a-handler');
   expect(site.pages()).toEqual(['trigger', 'resolve']);
 });

@@ -42,7 +42,7 @@ function startNginx(
 ): void {
   const dir = tempFolder('kapacitor-nginx-');
   const { cert, key } = authority.sign('localhost');
-  const recipe = /```nginx\n([^]*?)```/.exec(readGuide('phone.md'))?.[1] ?? '';
+  const recipe = /```nginx\n([^]*?)```/.exec(readGuide('on-call.md#the-on-call-page'))?.[1] ?? '';
   const server = edit(recipe)
     .replace('listen 443', `listen 127.0.0.1:${port}`)
     .replaceAll('/etc/ssl', dir)
@@ -207,7 +207,7 @@ test('nginx passes on nothing but the page, and no password to a member whose ce
 
 test("the manual's single sign-on leads to the linked alert, and names the visitor truly", async () => {
   test.skip(!hasOauth2Proxy(), 'needs oauth2-proxy (conda-forge)');
-  const guide = readGuide('phone.md').split('## Single sign-on')[1];
+  const guide = readGuide('on-call.md#the-on-call-page').split('## Single sign-on')[1];
   const [options, added, errorPage] = [
     /```toml\n\[http\]\n([^]*?)```/,
     /```nginx\n([^]*?)```/,

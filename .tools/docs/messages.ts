@@ -38,7 +38,7 @@ const fieldValues: Readonly<Record<string, string>> = {
   Level: '`OK`, `INFO`, `WARNING` or `CRITICAL`',
   Time: "The point's timestamp: `2026-03-02 10:01:00 +0000 UTC`",
   Duration: 'The time since the alert left OK: `40s`',
-  Link: "The alert's address on [the on-call page](../guides/phone.md), or empty if that is off",
+  Link: "The alert's address on [the on-call page](../guides/on-call.md#the-on-call-page), or empty if that is off",
   Message: 'The finished message',
   Details: 'The finished details',
   Recoverable: 'False if the rule has `.noRecoveries()`',

@@ -1,4 +1,4 @@
-/** The part of a profile that makes it an exercise (guides/exercises.md). */
+/** The part of a profile that makes it an exercise (guides/scenarios.md#exercises). */
 import { z } from 'zod';
 import { parseGoDuration } from '../../member/base/time/duration.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Three members of a real release are upgraded under traffic, and go back as upgrading.md says. A standalone member gets
+ * Three members of a real release are upgraded under traffic, and go back as maintenance.md#upgrading says. A standalone member gets
  * the same data, and says what is right.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';

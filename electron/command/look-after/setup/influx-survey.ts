@@ -55,7 +55,7 @@ export async function surveyInflux(influx: InfluxOptions): Promise<Result<Influx
   const version = String(answer.value.headers['x-influxdb-version']);
   if (/^v?[2-9]\./.test(version))
     return ok({
-      warning: `${shown} has no subscriptions, so let Telegraf write to the members; see guides/telegraf.md in the manual`,
+      warning: `${shown} has no subscriptions, so let Telegraf write to the members; see guides/influxdb.md#let-telegraf-write-to-the-members in the manual`,
     });
 
   const ask: AskInflux = (query) => askInflux(url, query, access);
