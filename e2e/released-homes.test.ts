@@ -8,6 +8,7 @@ import { parse } from 'yaml';
 import { ConnectionRegistry } from '../electron/connections/connection-registry.ts';
 import { readCopy } from '../electron/deploy/lab/copy-record.ts';
 import { lastRolloutFile, readLastRollout } from '../electron/deploy/lab/last-rollout.ts';
+import { OwnVersions, ownVersionsFileOf } from '../electron/deploy/rules/own-versions.ts';
 import { unfinishedFile, unfinishedFileOf } from '../electron/deploy/rules/unfinished-file.ts';
 import { readDrafts } from '../electron/host/calls/draft-calls.ts';
 import { settingsCalls } from '../electron/host/calls/settings-calls.ts';
@@ -37,6 +38,7 @@ const commits = [
   '11005c42',
   'f8fa8d6c',
   'a2607310',
+  '49b5dff5',
 ];
 
 /** The texts of the files by their paths. A release lacks the files that came after it. */
@@ -78,25 +80,28 @@ test.for([
   expect([...new Set(versions)].sort((a, b) => a - b)).toEqual(all);
 });
 
-test.for(commits)("%s: the lab's plan, journal and inbox, and the record of its copy", async (commit) => {
-  const { home, contentOf } = unpack(commit);
-  const dir = join(home, 'copy');
-  expect(storedPlan(valueOf(await readPlan(dir)))).toMatchObject({ ...contentOf('copy/plan.json'), dir });
+test.for(commitsWith('copy/plan.json'))(
+  "%s: the lab's plan, journal and inbox, and the record of its copy",
+  async (commit) => {
+    const { home, contentOf } = unpack(commit);
+    const dir = join(home, 'copy');
+    expect(storedPlan(valueOf(await readPlan(dir)))).toMatchObject({ ...contentOf('copy/plan.json'), dir });
 
-  const { marks, alerts } = await readPast(join(dir, 'journal.jsonl'));
-  expect(marks).toMatchObject([{ name: 'before the upgrade' }]);
-  expect(alerts).toContainEqual(expect.objectContaining({ event: 'cpu:nil', level: 'CRITICAL' }));
+    const { marks, alerts } = await readPast(join(dir, 'journal.jsonl'));
+    expect(marks).toMatchObject([{ name: 'before the upgrade' }]);
+    expect(alerts).toContainEqual(expect.objectContaining({ event: 'cpu:nil', level: 'CRITICAL' }));
 
-  const inbox = new DeliveryStore(join(dir, 'inbox.jsonl'), () => undefined);
-  expect(inbox.after(0).deliveries).toContainEqual(expect.objectContaining({ message: 'cpu:nil is CRITICAL' }));
-  inbox.close();
+    const inbox = new DeliveryStore(join(dir, 'inbox.jsonl'), () => undefined);
+    expect(inbox.after(0).deliveries).toContainEqual(expect.objectContaining({ message: 'cpu:nil is CRITICAL' }));
+    inbox.close();
 
-  const { tasks, handlers } = contentOf('copy/copied-from.json');
-  const { copied } = valueOf(await readCopy(dir, 'prod'));
-  expect(copied).toMatchObject([...tasks, ...handlers]);
-});
+    const { tasks, handlers } = contentOf('copy/copied-from.json');
+    const { copied } = valueOf(await readCopy(dir, 'prod'));
+    expect(copied).toMatchObject([...tasks, ...handlers]);
+  },
+);
 
-test.for(commits)('%s: the journal as a film', async (commit) => {
+test.for(commitsWith('copy/journal.jsonl'))('%s: the journal as a film', async (commit) => {
   const { home } = unpack(commit);
   const sources = { journal: join(home, 'copy/journal.jsonl'), logs: [] };
   let text = '';
@@ -117,7 +122,7 @@ test.for(commits)('%s: the connections, with the members that they have found', 
   expect(registry.find('eu').found).toEqual(found.find(({ name }) => name === 'eu')?.members);
 });
 
-test.for(commits)('%s: the profiles', (commit) => {
+test.for(commitsWith('sample.kaplab'))('%s: the profiles', (commit) => {
   const { files } = unpack(commit);
   for (const [, text] of Object.entries(files).filter(([name]) => name.endsWith('.kaplab')))
     expect(valueOf(readProfile(text))).toMatchObject(parse(text));
@@ -157,4 +162,10 @@ test.for(commitsWith('.rule-changes/prod.json'))('%s: the unfinished change of a
   expect(changes).toMatchObject([
     { id: 'cpu', title: 'Deleting cpu', left: ['The handler is still there.'], retry: null },
   ]);
+});
+
+test.for(commitsWith('.rule-versions/prod.json'))('%s: the versions that the app has saved on originals', (commit) => {
+  const { home, contentOf } = unpack(commit);
+  const [[id, versions]] = contentOf('.rule-versions/prod.json').rules;
+  expect(new OwnVersions(() => ownVersionsFileOf(home, 'prod')).list(id)).toEqual(versions);
 });

@@ -70,6 +70,7 @@ test('a pager without a key is found in every way to write a rule', () => {
 const playedOnce = [
   'data-awaited',
   'data-overdue',
+  'heartbeat-stopped',
   'no-data',
   'points-from-1970',
   'query-unanswered',
