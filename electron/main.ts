@@ -1,6 +1,20 @@
 /**
  * Composition root of the Electron host. It creates the `lab://` URL scheme, the window, the host, and the page's
  * connection to the host, in this order. All logic is in other modules.
+ *
+ * The window follows Electron's security checklist. This is what an attacker may try, and what stops it:
+ *
+ * - Run code in the page: it is sandboxed and isolated, without Node or web views. Only scripts from the app's own
+ *   scheme run. See `desktop-app.spec.ts`.
+ * - Navigate away, or open windows: refused. Only `https` links go to the browser. A lab's on-call page opens in a
+ *   sandboxed window that has nothing of the app. See `desktop-app.spec.ts`.
+ * - Send IPC from another frame, or get a permission: `wire-ipc.ts` checks the sender. Only copying text is permitted.
+ * - Use `--inspect`, `file://` or changed files: fuses in `electron-builder.yml`. Two stay on: running as plain Node,
+ *   for the members, and `NODE_OPTIONS`, without which Electron drops `NODE_EXTRA_CA_CERTS`.
+ * - Write a file from the page: the user chooses its place in the system's dialog. See `desktop-keys.spec.ts`.
+ * - Act through a `kapacitor-lab://` link: a link can only show something. See `app-link.test.ts`.
+ * - Make the app replace a user's program: it changes only its own files, and follows no links. See
+ *   `command-lines.test.ts`.
  */
 import { EventEmitter, once } from 'node:events';
 import { dirname, join } from 'node:path';

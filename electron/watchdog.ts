@@ -4,6 +4,8 @@
  * any reason, the watchdog kills all the children, including frozen ones, and exits. STARTED is the process's start
  * time in clock ticks, if available. The watchdog checks it to avoid killing an unrelated process that has reused the
  * pid.
+ *
+ * It is a process of its own, because a killed supervisor can't clean up, and a frozen member notices nothing.
  */
 import { createInterface } from 'node:readline';
 import { hasNoTarget } from './lab/processes/platform.ts';

@@ -3,6 +3,8 @@
  * gossip-peer runs our gossip layer as a standalone program. Its flags, stdin commands and JSON lines on stdout match
  * those of memberlist-peer, which runs HashiCorp's memberlist library. The two can therefore be mixed in one cluster
  * and compared. Additional commands: `cut NAME in|out|both` and `heal`.
+ *
+ * Unlike a member, it accepts everybody, and encrypts only if it is given a key.
  */
 import { randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';

@@ -2,6 +2,16 @@
  * Lets a command-line program reach a connection's members without learning the login, the certificates or the tunnel.
  * The relay listens on loopback, and has a password of its own. It streams what is read, and hands each change to its
  * owner, who decides whether to send it.
+ *
+ * This is what an attacker may try, and what stops it:
+ *
+ * - Use a terminal's relay as another user, or from a web page: it is on loopback, refuses browsers, and ends with its
+ *   terminal. Its random password is in that shell's `KAPACITOR_URL`; `curl "$KAPACITOR_URL/…"` shows it in the process
+ *   list. See `relay.test.ts`.
+ * - Get around read-only, or reach another server, through the relay: each change takes the same call as the window's
+ *   own. The relay knows only the connection's members. See `remote-terminal.spec.ts`.
+ * - Read a password that `kapacitorctl user` sends to the other members: those calls take the relay too, and so the
+ *   connection's TLS and tunnel. See `admin-week.spec.ts`.
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';

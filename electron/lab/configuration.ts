@@ -1,4 +1,8 @@
-/** Reads, validates and replaces each lab member's kapacitor.conf. */
+/**
+ * Reads, validates and replaces each lab member's kapacitor.conf.
+ *
+ * A save restarts the member, and restores the old file if that fails.
+ */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';

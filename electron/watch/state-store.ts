@@ -1,6 +1,9 @@
 /**
  * The host's state, and the pages subscribed to it. Each page first gets a snapshot, then numbered changes in batches.
  * A hidden page gets one batch a second.
+ *
+ * A slow page may fall behind for a minute before the host disconnects it, because flow control would be needed in
+ * every transport. So the host may have to buffer a minute of changes.
  */
 import { applyChanges } from '../contract/apply-change.ts';
 import type { Change, StateNotice } from '../contract/notices.ts';

@@ -1,4 +1,8 @@
-/** `PUT /cluster/carried-alerts`: the alerts that are open on the server that a member takes over from. */
+/**
+ * `PUT /cluster/carried-alerts`: the alerts that are open on the server that a member takes over from.
+ *
+ * They replace any that the same tasks were given before.
+ */
 import { parseGoDuration } from '../base/time/duration.ts';
 import { parseRfc3339 } from '../base/time/rfc3339.ts';
 import { list, matching, shape, text, words } from '../base/values/shape.ts';

@@ -1,4 +1,10 @@
-/** The response to `GET /cluster/receivers`: where this member would send a topic's alerts. It has no address and no secret. */
+/**
+ * The response to `GET /cluster/receivers`: where this member would send a topic's alerts. It has no address and no
+ * secret.
+ *
+ * Without `topic`, it covers all topics. It includes the scripts that feed a topic. The inbox is the server of
+ * `redirect-to`, or else of the parameter `inbox`.
+ */
 import { z } from 'zod';
 
 const place = z.enum(['inbox', 'here', 'outside', 'unknown']);

@@ -1,4 +1,8 @@
-/** `GET /cluster/sources`: where a member's tasks get their data. It has no secret, so that a plan may read it. */
+/**
+ * `GET /cluster/sources`: where a member's tasks get their data. It has no secret, so that a plan may read it.
+ *
+ * A digest leaves out what looks like a secret. `KapacitorPlan` may read this route.
+ */
 import { z } from 'zod';
 
 export const memberSources = z.object({

@@ -1,6 +1,10 @@
 /**
  * Keeps a program's bytecode for a runtime that the build didn't have, such as Electron. Node's own compile cache
  * lacks the functions that are compiled when they are first called.
+ *
+ * Programs start faster from bytecode, which the build makes by running them. In any other runtime, a lab's members
+ * save their own in `.bytecode` beside the labs, with a checksum. Elsewhere they start from source, because V8 can
+ * crash on another patch's bytecode.
  */
 import { createHash } from 'node:crypto';
 import { renameSync, rmSync, writeFileSync } from 'node:fs';

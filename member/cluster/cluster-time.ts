@@ -8,6 +8,11 @@
  * After its clock steps by over a second, a member forgets its readings and reads the clocks at once. Queries and HTTP
  * writes wait for the result, for at most 2 s. Queries also wait after a start. Why: a member can't tell a wrong step
  * from a sleep that its monotonic clock has missed.
+ *
+ * - A member keeps its own clock, unless more than half of all members agree with each other within 5 s, and differ
+ *   from it by more. It then uses their median, until its clock is within 3 s again.
+ * - InfluxDB can only confirm a clock. A member never leaves its clock while the `Date` of InfluxDB's answers agrees
+ *   with it. Why: two wrong clocks must not mislead the one that is right.
  */
 import type { Now } from '../base/cores/core.ts';
 import type { Millis } from '../base/time/deadline.ts';

@@ -7,6 +7,9 @@
  *
  * One DNS name stands for all its addresses. Members compare the first three addresses that DNS has given them, and
  * found no cluster while these differ. Why: caches give answers of different ages, and each would allow other founders.
+ *
+ * The founder waits until every address has answered, or, after 10 s, more than half of them. The first three addresses
+ * are those in sorted order.
  */
 
 /** What the latest call to an address found. `apart`: a member that is in no cluster, and isn't looking for one. */

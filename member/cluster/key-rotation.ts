@@ -2,6 +2,14 @@
  * Rotates the cluster's key without downtime (rule D28). Each member goes through three steps independently. It accepts
  * a new key as soon as the key arrives. It starts using the new key once all peers accept that key. It drops the old
  * key once all peers use the new one. If a member is down, the rotation therefore waits until it returns or is removed.
+ *
+ * - Removed members delete the key. One that was down, or whose host can't be trusted, may still have it, so rotate the
+ *   key. That member still learns of its removal, from a proof made with the old key.
+ * - Old backups. A member whose data is from before the last rotation can't call the others. They prove to it in the
+ *   same way that its key was replaced. It then exits and says why, because on its own it would send every alert a
+ *   second time.
+ * - A key that a store has from RPC version 1 was sent unencrypted, so one member rotates it after the upgrade.
+ * - `[cluster] gossip-key` sets the gossip key manually. This key isn't rotated.
  */
 import { present } from '../base/errors/assert.ts';
 import { earliest, never, type Millis } from '../base/time/deadline.ts';

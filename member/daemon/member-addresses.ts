@@ -1,4 +1,10 @@
-/** Which addresses a member listens on, and which it advertises to others (rule D2). */
+/**
+ * Which addresses a member listens on, and which it advertises to others (rule D2).
+ *
+ * If the gossip or RPC address has no host, `hostname` is used. If the API address has no host, the API listens on all
+ * interfaces. An empty `advertise-address` means the bind address. The member list gives the API under `hostname` if
+ * that is set, unless it is `localhost` and the API listens elsewhere (rule D2).
+ */
 import { isIP } from 'node:net';
 import type { MemberConfig } from '../config/config.ts';
 import { formatHostPort, isLoopback, parseListenAddress, type ListenAddress } from '../io/network/listen-address.ts';

@@ -1,6 +1,25 @@
 /**
  * Says what is wrong with the cluster, for `problems.tick`. Each cause is one problem, and members that see the same cause
  * give it the same subject. The texts become alerts' messages, which every reader sees, so they quote no errors (rule D27).
+ *
+ * One cause gives one alert:
+ *
+ * - An InfluxDB that can't be reached shares its alert with the same warning on other members, queries that get no
+ *   answer, and expected data that had stopped by then.
+ * - A service that is off shares it with all its handlers, their failing deliveries, and the rules that are cut off by
+ *   that.
+ * - A receiver that fails has one alert for the handlers with the same kind and ID in any topic, and for those with the
+ *   same address and credential.
+ * - Rules that lose their receivers together have one, which also covers their alerts that no `match` selects.
+ *
+ * Only the members that run a task raise an alert if it differs between members. They raise none for a task that has
+ * never had a handler. If a second file or task breaks while the first one's alert is open, it gets an alert of its
+ * own.
+ *
+ * A restart or a reload ends no alert by itself. The alert of a failing task stays open until the task's nodes have
+ * worked on new points, or until the task is disabled. If several members have the same problem, and one of them gets
+ * over it long before the others, the alert ends. Another member then raises it again. A message leaves out the text of
+ * an error, because that text may hold a secret.
  */
 import type { HandlerBacklog } from '../alerts/delivery/handler-backlogs.ts';
 import { lengthText } from '../base/time/duration.ts';

@@ -2,6 +2,9 @@
  * Configures V8. Run the benchmark before you add a flag, because most help one workload and hurt another:
  * `--interrupt-budget`, a fixed `--heap-growing-percent` and `--no-lazy-feedback-allocation` all do.
  * `--no-memory-reducer-for-small-heaps` makes V8 reject all cached bytecode.
+ *
+ * An idle member collects garbage once. Otherwise it keeps more memory and starts more slowly. That is nearly all of
+ * its idle CPU.
  */
 import { setFlagsFromString } from 'node:v8';
 import { isYoungGenerationChosen, watchCollections, watchHeap } from '../io/heap/heap.ts';

@@ -1,7 +1,7 @@
 /**
  * Gossip-based membership: who is in the cluster and who is alive. It uses the wire format and behaviour of
  * hashicorp/memberlist (SWIM with the Lifeguard refinements), so our members and real memberlist nodes can share one
- * cluster. `resources/docs/internals/membership.md#gossip` describes each file in this folder.
+ * cluster. `resources/docs/internals/membership.md#gossip` describes the protocol.
  *
  * The protocol guarantees that every member learns of every change in bounded time, through gossip or, failing that, a
  * full sync. A member that responds to probes is never declared dead. No network input can make the core throw or use
@@ -30,6 +30,16 @@
  *
  * A lab's link faults act in the sender's sockets. A member doesn't always know who has opened an incoming stream. So
  * its reply to a full sync can get through a link that is cut in one direction.
+ *
+ * The interface is `input.ts`, `output.ts` and `options.ts`, and this file handles the inputs and deadlines. The rest
+ * is in these files:
+ *
+ * - Alive, suspect and dead: `membership.ts`, `suspicion.ts`.
+ * - Probing: `probe.ts`, `relay.ts`, `awareness.ts`.
+ * - What is added to packets: `dissemination.ts`, `broadcast-queue.ts`.
+ * - The full sync: `full-sync.ts`, `streams.ts`.
+ * - Joining and leaving: `join.ts`, `commands.ts`.
+ * - Limits and the wire format: `inbound-packet.ts`, `settings.ts`, `wire/`.
  */
 import { assert } from '../base/errors/assert.ts';
 import type { Core } from '../base/cores/core.ts';

@@ -2,6 +2,11 @@
  * A web page must not be able to define an `exec` handler (rule D26). Browsers report a request's origin, so every
  * member rejects requests from pages not listed in `[http] allowed-origins`. Members also reject unknown host names,
  * because an attacker can make their own host name resolve to this member's address (DNS rebinding).
+ *
+ * A member refuses requests whose `Origin` isn't in `[http] allowed-origins`, requests that a browser marks as
+ * cross-site, and requests for a host name it doesn't know. It knows every IP address, `localhost`, its `hostname`, the
+ * names it advertises and those in `allowed-origins`. Writes and pings may use any host name, so that data keeps
+ * flowing through aliases and proxies. `["*"]` turns all of this off, as in 1.5.4.
  */
 export interface OriginSettings {
   /** Allowed origins or plain host names. `*` disables the check, which matches the behaviour of Kapacitor 1.5.4. */

@@ -3,6 +3,8 @@
  * Any user may still write points and read `ping` and `debug/vars`. On Linux the owner needs no password, because the
  * kernel identifies the caller. On other systems, and for callers in another container, the URL must contain `[http]
  * owner-secret`.
+ *
+ * The kernel lists a closed connection as root's, so such a connection is not trusted.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { readFile } from 'node:fs/promises';

@@ -1,4 +1,9 @@
-/** Stores connection secrets. They are never written to a file in plain text. */
+/**
+ * Stores connection secrets. They are never written to a file in plain text.
+ *
+ * Of a connection's secrets, the page gets only a kept InfluxDB login, which it passes on to labs. `ssh` gets them
+ * through a pipe, and a terminal gets only a relay. Its shell saves no history.
+ */
 import type { Result } from '../../../member/base/errors/result.ts';
 
 export interface SecretStore {

@@ -1,4 +1,10 @@
-/** Folds problems under the problem that has caused them, so that one outage is one entry. */
+/**
+ * Folds problems under the problem that has caused them, so that one outage is one entry.
+ *
+ * A problem stays by itself if it began over a minute before the cause, or if it also occurs on a member that lacks the
+ * cause. So does one whose tasks use another InfluxDB, or a database without a subscription. `status --json` lists
+ * every problem with its own weight. A consequence also has `causedBy`, with the `code` and `text` of its cause.
+ */
 import { grouped } from '../../../member/base/values/grouped.ts';
 import { influxConsequences, isCauseOf, type CauseName } from '../../../member/health/warnings/warning.ts';
 import type { Evidence } from './evidence.ts';

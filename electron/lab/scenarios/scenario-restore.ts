@@ -1,6 +1,8 @@
 /**
  * Works out how to restore a scene, if a step is repeated, or if the presenter has changed the lab between two steps.
  * The plan is a list of scenario items. This module has no side effects.
+ *
+ * A *scene* is a lab's members, faults and alerts when a lesson's step begins.
  */
 import type { LinkFaultState } from '../../contract/state.ts';
 import type { Cluster } from './clusters.ts';

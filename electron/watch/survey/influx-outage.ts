@@ -1,4 +1,9 @@
-/** Infers from an original's counters that its InfluxDB is down, which it doesn't report. Has no side effects. */
+/**
+ * Infers from an original's counters that its InfluxDB is down, which it doesn't report. Has no side effects.
+ *
+ * The verdict says *InfluxDB seems to be down* when no task gets data, every query that was due has failed, and one of
+ * them has worked before. It doesn't say so while this computer can read that InfluxDB's subscriptions.
+ */
 import { finding, type Warning } from '../../../member/health/warnings/warning.ts';
 import { isQuery, queryIntervalMs } from './counted-task.ts';
 import type { SurveyedScript } from './definitions.ts';

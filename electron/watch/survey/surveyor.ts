@@ -1,4 +1,18 @@
-/** Fills the records of one server's tasks from its API, and has them judged as a member would. */
+/**
+ * Fills the records of one server's tasks from its API, and has them judged as a member would.
+ *
+ * The app reads the counters of all tasks every ten seconds, and less often if their list is very long. They show
+ * stopped tasks, failing nodes, lost writes and missing data. InfluxData's Kapacitor counts a window's batches, but its
+ * errors by the point. So errors in an alert directly after a window are only a note, and so are those of a script that
+ * the app can't read. From the scripts and the configuration, the app also finds a handler whose service is off or that
+ * has nowhere to send, and an ID, message or details that can't be rendered. Such a text stops a task there. If a
+ * topic's handlers or the list of members can't be read twice in a row, for example because a proxy answers 502, the
+ * verdict says so. It is then unknown whether that server may stop. The counters don't show refused deliveries, hanging
+ * queries or points from 1970. The app learns only while the connection is open.
+ *
+ * `status` reads the counters once, and again after eleven seconds if they include errors. It therefore names a task
+ * that has never had data, but not one whose data has stopped.
+ */
 import type { ApiResult } from '../../../member/api/client.ts';
 import type { Place } from '../../../member/base/rules/dbrp-statement.ts';
 import { heartbeatTask } from '../../../member/base/rules/heartbeat.ts';

@@ -2,6 +2,10 @@
  * What becomes of a member's own alerts when it joins a cluster (rule D9). The cluster's handlers never got them, so
  * they must not pass for the cluster's state. They are written to `removed/`, and the member's tasks then publish the
  * open ones again.
+ *
+ * Until the newcomer knows the silences, for at most 2.5 s, it holds its events back. If the cluster has an alert on a
+ * higher level than the newcomer has held back, the held event is dropped, and the next data decides. Why: the
+ * newcomer's windows may be half filled.
  */
 import { beginCopy } from '../history/newcomer-copy.ts';
 import { awaitSilences } from '../silences/book.ts';

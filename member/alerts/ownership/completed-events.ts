@@ -2,6 +2,9 @@
  * Remembers which events are complete, so that a late copy of one is not sent again (rule D21). An event is *complete*
  * when every handler has got it or given it up. The records are stored, limited in number and age, and hashed by minute
  * so that members can compare them when they sync.
+ *
+ * Owners remember for at least an hour which events are complete. If these events would fill a tenth of the memory, an
+ * owner forgets the oldest. If a publisher then resends one of them, it is delivered again.
  */
 import type { Millis } from '../../base/time/deadline.ts';
 import type { MemberId } from '../../base/cluster/ids.ts';

@@ -5,6 +5,9 @@
  *
  * A store from before format 4 may hold waiting events that have no place. They are ordered by their time, and only
  * those of nodes with `stateChangesOnly()` are dropped.
+ *
+ * If the head is newer than the previous event of a repeat's publisher, another member has repeated the alert
+ * meanwhile. So the receiver gets the repeats of only one member. If that member fails, it gets those of another.
  */
 import { levelRank } from '../model/level.ts';
 import type { Publication } from '../model/publication.ts';

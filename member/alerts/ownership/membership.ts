@@ -1,6 +1,10 @@
 /**
  * What a change of members means for the pending events: new owners get a copy of them, and a member that leaves its
  * cluster forgets them. `flows/membership.ts` calls both.
+ *
+ * An event keeps the owners it was published with (rule D20). Its completion is sent to those owners and to the current
+ * ones. Owners pass their pending events on, so a backlog outlives the members that held it. For its first delay, a new
+ * owner also asks for the earlier events of an ID before it sends a later one.
  */
 import { currentOwners } from '../step/owners.ts';
 import type { StepContext } from '../step/state.ts';

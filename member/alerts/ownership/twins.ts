@@ -9,6 +9,10 @@
  * have followed the twin, and would stay.
  *
  * A member remembers its ordinals for an hour. If they would fill a tenth of the memory, it forgets the oldest.
+ *
+ * Twins have the same topic, event ID, event time, level, group and *ordinal*, which numbers a member's otherwise
+ * identical publications: first, second and so on. Summaries must also list the same events. If two groups share an ID,
+ * they are two events, as on a single member.
  */
 import { twinKeyOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';

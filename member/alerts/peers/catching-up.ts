@@ -2,6 +2,9 @@
  * Knows whether a peer may still have earlier events for this member (rule D38). While two members have no contact, one
  * may keep events for the other. An owner that went on without them would make them late. So from a new contact until
  * the peer has handed over its backlog, the owner is *catching up*, and asks that peer before sending anything.
+ *
+ * The owner stops waiting for a member once that member has handed its backlog over, or has sent nothing for three
+ * delays (at least 10 s).
  */
 import type { Millis } from '../../base/time/deadline.ts';
 import type { MemberId } from '../../base/cluster/ids.ts';

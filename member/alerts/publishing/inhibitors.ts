@@ -1,6 +1,12 @@
 /**
  * The list behind `.inhibit()` and `.category()`: while one alert is open, it suppresses a category of others with the
  * same tags. Alert nodes add their inhibitors, and look here before they publish.
+ *
+ * Each member decides for itself what is inhibited. While it has no data of the inhibiting alert, or only older data,
+ * it goes by what the others have published in that alert's topic. A stale alert (rule D35) inhibits nothing.
+ *
+ * A task gets a write after the tasks that inhibit it, so one write can both open an alert and hold back what it
+ * inhibits. Of tasks that inhibit each other, the same one goes first on every member.
  */
 import { ownOf } from '../../base/values/own-members.ts';
 import type { InhibitingAlert } from '../model/publication.ts';

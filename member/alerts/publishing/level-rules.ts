@@ -1,6 +1,27 @@
 /**
  * The rules by which an alert node accepts, drops or doubts a level that it has computed (D32 and D33). The first rule
  * that applies decides, so each may assume that none above it does. The debug log names that rule.
+ *
+ * A member that may lack data asks the others before it publishes a change of level:
+ *
+ * - from a deadman, from a cold result, or for a series that is gone;
+ * - from any state, such as a window or a count of runs, for some time after a gap;
+ * - from a window, while Telegraf may still owe it points, or a proxy may have lost some;
+ * - that contradicts what another member has published for the group;
+ * - from data that is over ten minutes older than its last event, if it has been restarted or has had a gap;
+ * - from a point with a higher level that comes after newer ones, and is older than the task's first data. InfluxDB
+ *   sends such points when it has found a pod again;
+ * - that would be placed before the head (rule D16). It first waits one delay, because it may only be lagging. If no
+ *   further data comes, it looks at its last evaluation again then, but lowers the level only if it has had the head's
+ *   data itself.
+ *
+ * It drops its change if a living member with the same task disagrees. That member must have evaluated the group in the
+ * same interval, with all its data, and must have found a lower level if the change raises the alert, or a higher one
+ * if it lowers it. In the last three cases, it is also enough that the other member has found a different level from
+ * newer data, unless it has had the same point as late. If no member objects within one delay, the change is published,
+ * and placed after the head.
+ *
+ * A member also asks before it lowers a level if another member runs a newer version of its task.
  */
 import { present } from '../../base/errors/assert.ts';
 import { standingLevel, type Decision, type Situation } from './decision.ts';

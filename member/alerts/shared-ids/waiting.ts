@@ -9,6 +9,20 @@
  *
  * After a holder's repeat, or a page that it didn't precede, the OK leaves the disk, and is not sent before that page
  * has ended. Why: it would end the newer page.
+ *
+ * A rule *holds* an ID if it has published WARNING or CRITICAL for it, the handler's `match` selects that, and the rule
+ * still runs, finds the fault and isn't silenced. Handlers with the same kind and options are one receiver.
+ *
+ * A clear doesn't wait, and neither do the topic's other handlers, which may belong to that rule alone. Chats, mail,
+ * Alerta and handlers with templates usually get the OK at once, because they keep the rules apart. The wait ends in
+ * one of four ways:
+ *
+ * - With the last holder's OK, this one is sent too. The receiver may keep the rules apart, or refuse one of the OKs.
+ * - When a rule's level rises to WARNING or CRITICAL, it goes right before that page. A pager rings only for a new
+ *   incident.
+ * - After five seconds without a holder, it is sent, even by a deleted handler. An incident that nothing can end would
+ *   swallow later pages.
+ * - With a clear, or a later event of its own rule, it is dropped.
  */
 import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';
 import { waitingOksOf } from '../delivery/waiting-oks.ts';

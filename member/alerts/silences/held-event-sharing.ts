@@ -3,6 +3,10 @@
  *
  * This file decides which held events are shared, queues them for the other members, and merges their copies. Of two
  * copies, the one in the later place wins.
+ *
+ * A new level goes to the disks of all members, with the completions and in syncs. Repeats stay in memory. The later
+ * place wins, and then the higher level. A complete event from that place on ends the held one. To an alert node, it is
+ * the head (rule D33).
  */
 import type { MemberId } from '../../base/cluster/ids.ts';
 import { heldRowKey, type Held, type Unsent } from '../model/copy.ts';

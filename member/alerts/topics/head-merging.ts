@@ -2,6 +2,10 @@
  * Stores the state of a complete event as the *head* of its source, if it is the newer one. Members learn of
  * completions in any order, so the two states' sends and followers are merged, whichever wins. The merge also notices
  * if this member's own send was overtaken, which `ownership/corrections.ts` then corrects (rule D31).
+ *
+ * The event with the later place wins (rule D23). Ties go to the later arrival, then the higher level, then the higher
+ * member ID. When a topic is deleted, members share the time of the deletion; an event that reaches an owner afterwards
+ * stays, whatever the clocks say. On a standalone member, the last event to arrive wins.
  */
 import type { Publication } from '../model/publication.ts';
 import type { Register } from '../model/register.ts';

@@ -1,6 +1,12 @@
 /**
  * A cluster has one version: the lowest RPC version among its members (rule D7). Whatever is new names the version that
  * it needs in `since`.
+ *
+ * - A member below version 11 is always kept out, and told which release to install first. It keeps its data, and sends
+ *   its alerts alone. A newcomer refuses the invitation of a member that still works with such a one. Why: each older
+ *   version was a second path through the code that decides what is sent.
+ * - Only running members count for that. The stored records of a cluster that was stopped may name any version. Each
+ *   member replaces its own when it starts.
  */
 
 /** The RPC version of this release. */

@@ -4,6 +4,9 @@
  * sequence number and a timestamp (`StampedObservation`) and keeps the recent ones.
  *
  * `member` fields contain member IDs (gossip names). Milliseconds are from the observer's monotonic clock.
+ *
+ * `GET /cluster/observations?after=N&one-in=M` returns them as numbered JSON lines: recent ones, then live ones. With
+ * `one-in`, only every Mth alert event is included, the same ones on all members.
  */
 export type Observation = GossipObservation | ClusterObservation | AlertObservation | TaskObservation;
 

@@ -1,6 +1,9 @@
 /**
  * Decides what is secret: a value whose name says so, or that looks like a key. Files, diffs, logs, forms, digests and
  * redirects all ask here. `find-secrets.ts` finds the names and values in texts.
+ *
+ * Secrets are masked even if a receiver, InfluxDB or a proxy echoes them. In a handler's error, so is each part of a
+ * request's path that has six or more characters, except for a lowercase word of up to twelve.
  */
 
 /**

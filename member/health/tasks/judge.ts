@@ -1,6 +1,23 @@
 /**
  * Says whether a rule would still reach its pager. The headline, *Tasks*, `status`, `ok-to-stop`, `problems.tick` and
  * `/metrics` only show what this finds. A guess never pages: only data that a script has declared raises an alert.
+ *
+ * Trouble counts after these times:
+ *
+ * - A node fails: after two errors, if it has not worked since the task started. Otherwise it must fail for a minute,
+ *   or ten times over ten seconds. A node with `.quiet()` doesn't count.
+ * - Declared data is missing: after `expect_data`, and only if the task has had data before. At an alert node, the
+ *   longest window or query interval is added.
+ * - A query has no answer: after three of its intervals, and at least a minute. Unless `[[influxdb]]` has a `timeout`,
+ *   the query is cancelled after ten intervals, but no sooner than ten minutes.
+ * - Points are dated 1970: once their time has stood still for ten seconds, in a task with a window or a
+ *   `stateDuration`.
+ * - A task is cut off: after a minute, if it had reached a handler for ten minutes. A silence counts if it is not
+ *   weekly, and was set for over a day.
+ * - A handler in a script can't send: at once, unless its alert node has another receiver with the same or a better
+ *   role. It raises an alert only if the node has had that receiver for ten minutes.
+ * - A handler's test fails: at once. It ends when a test from the same member or a real alert gets through, or when the
+ *   handler is edited.
  */
 import { beatOverdueMs } from '../../base/rules/heartbeat.ts';
 import { causes, lackingTopics, taskStates, type Cause, type TaskState } from './causes.ts';

@@ -1,6 +1,30 @@
 /**
  * The on-call page (rule D44): plain HTML for a phone. A GET shows a page and changes nothing. Each form posts to the
  * address of its own page, and is answered with a redirect back to it.
+ *
+ * A POST must come from the page's own origin, whatever `allowed-origins` says. `Origin: null` counts only with
+ * `Sec-Fetch-Site: same-origin`. For a user without a hash, as with LDAP, the cluster's key is enough to forge a
+ * cookie.
+ *
+ * This is what an attacker may try, and what stops it:
+ *
+ * - Use a forwarded link, or act through a preview: each page needs a login, and a GET changes nothing. See
+ *   `on-call-page.test.ts`.
+ * - Send a form from another site, or frame the page: `Origin` must be the page's own. The cookie is `SameSite=Lax`,
+ *   and frames are forbidden. See `on-call-page.test.ts`.
+ * - Run code through an alert or a silence: every value is escaped, and the page's policy allows no script. See
+ *   `on-call-page.test.ts`.
+ * - Reach the API, or read a secret: the API ignores the cookie. The page hides what `KapacitorRead` may not see. See
+ *   `on-call-page.test.ts`.
+ * - Forge a cookie, or keep one: it is encrypted with AES-GCM. Each request checks its age, whether it has ended, and
+ *   that it fits the user's hash. See `page-logins.test.ts`, `cluster-users.test.ts`.
+ * - Get a password from a cookie and a backup: the cookie has only digests of hashes, and neither has a salt. See
+ *   `page-logins.test.ts`.
+ * - Pose as the single sign-on: the proxy's secret. See `cluster-users.test.ts`, `e2e/on-call-night.spec.ts`.
+ * - Guess a password, or lock its user out: failures slow down the sender's address, and never a name. See
+ *   `login-pace.test.ts`, `sender-address.test.ts`.
+ * - Open a lab's page as another user, through a proxy or by DNS rebinding: the owner check, and checks of `Host` and
+ *   of a proxy's headers. See `other-users.spec.ts`, `on-call-page.test.ts`.
  */
 import { alertPlace, pagePath } from '../../base/alerts/page-link.ts';
 import { decodePath } from '../../io/network/clean-path.ts';

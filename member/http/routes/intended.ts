@@ -1,4 +1,10 @@
-/** `/cluster/intended`: says that what some tasks lack is meant to be missing (verdict.md#routes-for-the-app). */
+/**
+ * `/cluster/intended`: says that what some tasks lack is meant to be missing (verdict.md#routes-for-the-app).
+ *
+ * `tasks` names the tasks whose present lack of data or handlers is meant. `losses` lowers what is expected of single
+ * alert nodes: each has a `task`, and the `key`, `role` and `count` that are `left`. The answer lists the `unknown`
+ * tasks. A client must tell each member.
+ */
 import { basePath, intendedPath } from '../../api/paths.ts';
 import type { Sent } from '../../api/routes/route.ts';
 import type { intentionAnswer, Intention } from '../../api/task-health.ts';

@@ -1,4 +1,10 @@
-/** The current faults on this member's links (rule D30). They determine whether data is lost or delayed. */
+/**
+ * The current faults on this member's links (rule D30). They determine whether data is lost or delayed.
+ *
+ * A cut link swallows packets, and refuses nothing. This holds for gossip and RPC, from a member's first packet on. A
+ * stream needs both directions, so a one-way cut stalls it too. Loss drops datagrams, and delays a stream as TCP's
+ * resending would.
+ */
 import type { LinkSettings } from '../../api/link-settings.ts';
 import type { LinkFault } from '../../api/private-channel.ts';
 import { randomFloat, type Random } from '../../base/cores/random.ts';

@@ -1,4 +1,16 @@
-/** Chooses the name of a member's subscriptions (rule D4). Members that use the same name take them from each other. */
+/**
+ * Chooses the name of a member's subscriptions (rule D4). Members that use the same name take them from each other.
+ *
+ * With `subscription-mode = "server"` the name has the member's ID, and with `"cluster"` the cluster's. `"auto"`, the
+ * default, takes the member's ID in a cluster of version 12 or later, and otherwise the cluster's. Why: an older member
+ * serves the handlers in its scripts itself, so with every point it would double each page. In an older cluster, a
+ * member with `"auto"` keeps subscriptions that already have its ID.
+ *
+ * When the name changes, the member creates each new subscription, and then drops the old one. No point is lost, but a
+ * write between the two statements arrives twice. While InfluxDB is away, the member tries again every 5 s. It drops
+ * the old one only if that sends to its own address. So members may differ in their modes, and may switch at different
+ * times.
+ */
 import { since } from '../../base/cluster/cluster-version.ts';
 
 interface Subscriber {

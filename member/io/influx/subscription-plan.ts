@@ -1,6 +1,10 @@
 /**
  * Compares a member's existing InfluxDB subscriptions with the required ones, and returns the statements needed to
  * reconcile them.
+ *
+ * At its start and before it joins a cluster, a member drops any other member's subscription that points to its own
+ * address, such as that of a removed member (rule D11). Why: it would deliver all data twice. If the subscription comes
+ * back, two members have the same address, so the member only warns.
  */
 import { quoteName } from '../../base/influx/influx-schema.ts';
 import { quoteText } from '../../influx/influxql/print.ts';

@@ -1,4 +1,9 @@
-/** Generates the certificates that members use with each other. One takes less than a millisecond. */
+/**
+ * Generates the certificates that members use with each other. One takes less than a millisecond.
+ *
+ * We write them ourselves, derived from the cluster's key, because a library slows the start, and its certificates
+ * would need storing. The cost is that a certificate does not identify a single member.
+ */
 import { sign, type KeyObject } from 'node:crypto';
 import { encodeCertificate } from '../../base/network/x509.ts';
 

@@ -4,6 +4,19 @@
  *
  * `live-run.ts` creates one for each run. It hands the stored rows to the nodes that they belong to, and deletes the
  * rest. One row lists the nodes, and `group-store.ts` writes the others.
+ *
+ * An edit has these effects on the saved state (rule D32):
+ *
+ * - Adding nodes, or changing texts and handlers, has none. A deadman's open alert ends under the ID that it began
+ *   with.
+ * - If a lambda or a parameter above a node is changed or removed, that node's state starts anew. An alert keeps its
+ *   level, and warms up.
+ * - If the grouping or the ID changes, a group starts on the level that its ID has in the topic.
+ * - If a filter on a grouping tag is added above a deadman, the deadman forgets its groups. So does every restart, if a
+ *   `barrier` deletes them.
+ *
+ * A new task's deadman starts with the groups of one that watches the same data, whether that is running, has just been
+ * renamed, or is restored by an undo.
  */
 import { textHash } from '../../base/values/murmur3.ts';
 import { never, type Millis } from '../../base/time/deadline.ts';

@@ -4,6 +4,9 @@
  *
  * `TaskTable` hands it batches of entries. `planTaking` works out each change. A version that would be lost is first
  * written to `removed/`.
+ *
+ * Other differences from the table are reported, not undone. No warning advises `align --prune` while the table has a
+ * live task. Why: taking every entry again would revive retired rules, and pruning would delete live ones.
  */
 import { ok, type Result } from '../../base/errors/result.ts';
 import { isObject } from '../../base/values/shape.ts';

@@ -4,6 +4,10 @@
  *
  * It also knows whether this member has caught up with the table after a start or a join. Until then, its tasks don't
  * start and `/ready` waits. Times are of the monotonic clock.
+ *
+ * A member that starts or joins waits until it has the tables of enough members to make more than half, for at most one
+ * `delay-per-member`. Its tasks, its saves and `/ready` wait for that, and so do writes during a start. Deletions
+ * arrive first. Only a tombstone deletes. Why: a removed member drops its table, but keeps its tasks (rule D11).
  */
 import type { Millis } from '../../base/time/deadline.ts';
 import type { MemberId } from '../../base/cluster/ids.ts';

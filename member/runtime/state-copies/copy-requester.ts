@@ -4,6 +4,18 @@
  * refused or given up.
  *
  * A *pass* is one walk through the donor's state. Times are of the monotonic clock.
+ *
+ * A copy takes these steps:
+ *
+ * 1. The *requester* asks how long the others have had all data for the same nodes. It chooses the oldest *donor*, if
+ *    that is older than its own state. A reload takes no copy, and neither does a task that is new to all members.
+ * 2. It waits until its own data flows, and the donor has had that data too. If neither has had data for ten seconds,
+ *    it goes on without. If Telegraf feeds the donor, that takes 30 s.
+ * 3. It fetches four tasks at once, in pages of 200 kB. The donor makes each page on request, between its other work.
+ *    All nodes of one group are copied at the same moment.
+ * 4. It adds its own newer points to each group, and emits nothing meanwhile. If it is behind, the copied nodes skip
+ *    the points that the copy has had.
+ * 5. It is then as warm as the donor, and never warmer. What it has computed before stays cold.
  */
 import type { DataStart, PageQuestion } from '../../alerts/publishing/copy-messages.ts';
 import type { Source } from '../../alerts/publishing/opinions.ts';

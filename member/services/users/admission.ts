@@ -1,6 +1,11 @@
 /**
  * Authenticates and authorizes API requests (rule D27). Checking a password requires a slow hash, so the result is
  * cached for `[auth] cache-expiration`. Passwords and tokens never appear in logs or responses.
+ *
+ * Users come from the InfluxDB Enterprise meta service at `[auth] meta-addr`, or else from the member's users file
+ * (rule D27). `[auth] enabled = false` switches the meta service off. A member with no users lets nobody in, and logs
+ * this at startup. An authenticated user is cached for `cache-expiration`, or until the file changes. `[auth]
+ * accept-any-user = true` accepts any name and password, as 1.5.4 does.
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import { err, ok, type Result } from '../../base/errors/result.ts';

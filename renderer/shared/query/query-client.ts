@@ -1,6 +1,8 @@
 /**
  * The one cache of all that the page asks for. TanStack Query shares and repeats the questions. This file adds when an
  * attempt is given up or hurried, and what outlasts the views. An expected failure is part of the cached `Live`.
+ *
+ * Polling pauses while the page is hidden. Nothing is retried, and it doesn't matter whether the computer is online.
  */
 import {
   hashKey,

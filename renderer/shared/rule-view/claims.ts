@@ -1,6 +1,9 @@
 /**
  * Works out what may be said about each group of a rule. The members' record is the truth. A replay is an estimate, so
  * it is tested against that record first. This module has no side effects.
+ *
+ * A *claim* is what a rule's page says about one group after that test. A *spell* is a period in which one alert has
+ * one level other than OK.
  */
 import { levelRank } from '../../../member/alerts/model/level.ts';
 import type { Firing } from '../../../member/api/firing-account.ts';

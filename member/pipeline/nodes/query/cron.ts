@@ -1,6 +1,8 @@
 /**
  * Cron expressions, parsed as in Kapacitor 1.5.4. Times are in the given time zone, which defaults to the member's time
  * zone.
+ *
+ * We parse cron ourselves, because the library lacked forms that 1.5.4 has, and differed when clocks change.
  */
 import { err, ok } from '../../../base/errors/result.ts';
 import type { Result } from '../../../base/errors/result.ts';

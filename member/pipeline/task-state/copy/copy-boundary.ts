@@ -5,6 +5,9 @@
  * A `CopyBoundary` is for one group on one edge. `take-copy.ts` creates it, the journal asks it about past points, and
  * the gate about new ones. It recognizes a point among the copied ones if it can, and otherwise compares positions.
  * Times are the data's, in seconds since 1970.
+ *
+ * The *watermark* says how far the donor's input had come when it made the copy. A point that doesn't fit the boundary
+ * *invalidates* the copy.
  */
 import { remembered } from '../../../base/values/remembered.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';

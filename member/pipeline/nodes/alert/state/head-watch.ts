@@ -3,6 +3,9 @@
  * must be compared again, and for how long they have disagreed. Times are of the monotonic clock.
  *
  * Invariant: while a dispute lasts, its start never moves.
+ *
+ * In a *dispute*, the head has another level than the node, and is not in line with its events. After one delay, the
+ * head is *stuck*.
  */
 import { never, type Millis } from '../../../../base/time/deadline.ts';
 
