@@ -31,7 +31,8 @@ export function readAddress(text: string): Result<Address, string> {
     .replace(/^KAPACITOR_URL=/, '')
     .replace(/^(['"])(.*)\1$/, '$2');
   const hasScheme = /^[a-z][a-z0-9+.-]*:\/\//i.test(trimmed);
-  const whole = hasScheme ? trimmed : `http://${isIPv6(trimmed) ? `[${trimmed}]` : trimmed}`;
+  const host = isIPv6(trimmed) ? `[${trimmed}]` : trimmed;
+  const whole = hasScheme ? trimmed : `http://${host}`;
 
   const url = trimmed !== '' && URL.canParse(whole) ? new URL(whole) : null;
   if (url === null || url.hostname === '') return err('This is not a valid address. Use the format https://host:9092.');

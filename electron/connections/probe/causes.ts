@@ -25,14 +25,16 @@ export function explainFailure(
 
   const { step, code } = failure;
   const isProxys = step === 'tunnel' || ['403', '407', '502', '503', '504'].includes(step === 'login' ? '' : code);
+  const refusal = step === 'tunnel' ? code : `status ${code}`;
   const cause = isProxys
-    ? `The proxy ${proxy} gives no connection to ${url.host}: ${step === 'tunnel' ? code : `status ${code}`}.`
+    ? `The proxy ${proxy} gives no connection to ${url.host}: ${refusal}.`
     : `${stepCause(failure, url, platform)} The request went through the proxy ${proxy}.`;
   return `${cause} To connect directly, add the member to NO_PROXY.`;
 }
 
 function stepCause({ step, code, text }: ProbeFailure, url: URL, platform: NodeJS.Platform): string {
-  const [host, port] = [withoutBrackets(url.hostname), portOf(url)];
+  const host = withoutBrackets(url.hostname);
+  const port = portOf(url);
   const advice = platform === 'darwin' ? localNetworkAdvice : '';
 
   switch (step) {

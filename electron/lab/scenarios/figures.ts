@@ -66,7 +66,8 @@ async function measureSyncs(lab: Lab): Done<Values> {
 /** The news is that the newest member has left and joined again. It is told to the oldest member only. */
 async function measureNews(lab: Lab, members: MemberActions): Done<Values> {
   const names = lab.store.state.members.map(({ name }) => name);
-  const [through = '', newcomer = ''] = [names[0], names.at(-1)];
+  const through = names[0] ?? '';
+  const newcomer = names.at(-1) ?? '';
   const context = lab.running?.context;
   if (context === undefined || names.length < 3) return failure('wrong-state', 'measuring news needs three members');
 

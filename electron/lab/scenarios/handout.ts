@@ -41,21 +41,23 @@ section > div { flex: 1 1 320px } svg { flex: 0 1 480px; max-width: 100% } h2 { 
 pre { flex: 1 1 100%; margin: 0; padding: 10px 12px; background: #f1f2f5; border-radius: 6px; font-size: 13px; white-space: pre-wrap; overflow-wrap: anywhere }
 th, td { text-align: left; padding: 2px 20px 2px 0 }`;
 
-const row = (tag: string, cells: readonly string[]): string =>
-  `<tr>${cells.map((cell) => `<${tag}>${escaped(cell)}</${tag}>`).join('')}</tr>`;
+const element = (tag: string, html: string): string => `<${tag}>${html}</${tag}>`;
 
-const spanHtml = ({ look, text }: Span): string =>
-  look === 'plain' ? escaped(text) : `<${look}>${escaped(text)}</${look}>`;
+const row = (tag: string, cells: readonly string[]): string =>
+  element('tr', cells.map((cell) => element(tag, escaped(cell))).join(''));
+
+const spanHtml = ({ look, text }: Span): string => (look === 'plain' ? escaped(text) : element(look, escaped(text)));
 
 function textHtml(text: string): string {
   const blocks = slideBlocks(text).map(({ kind, items }) => {
     const lines = items.map((spans) => spans.map(spanHtml).join(''));
-    return `<${kind}>${lines.map((line) => (kind === 'p' ? line : `<li>${line}</li>`)).join('')}</${kind}>`;
+    return element(kind, lines.map((line) => (kind === 'p' ? line : element('li', line))).join(''));
   });
   return blocks.join('');
 }
 
 function commandHtml({ member, line, output, file }: ShownCommand): string {
   const source = file === undefined ? '' : `<pre><i>${escaped(file.name)}</i>\n${escaped(file.text)}</pre>`;
-  return `${source}<pre><b>${escaped(`${member}$ ${line}`)}</b>\n${escaped(output)}</pre>`;
+  const typed = escaped(`${member}$ ${line}`);
+  return `${source}<pre><b>${typed}</b>\n${escaped(output)}</pre>`;
 }

@@ -101,7 +101,8 @@ function whyNotLess({ is, of, than }: Extract<Condition, { than: string }>, figu
   const valueOf = (label: string): number | undefined =>
     figures.findLast((figure) => figure.label === label)?.values[is === 'faster' ? 'time' : 'cost'];
 
-  const [own, other] = [valueOf(of), valueOf(than)];
+  const own = valueOf(of);
+  const other = valueOf(than);
   if (own === undefined || other === undefined) return `nothing was measured as "${own === undefined ? of : than}"`;
   return own < other ? null : `the lab measured ${own.toFixed(1)} against ${other.toFixed(1)}`;
 }

@@ -70,7 +70,8 @@ function isInRange({ isIP, BlockList }: Net, host: string, network: string, bits
 }
 
 export function portOf({ port, protocol }: Target): number {
-  return port !== '' ? Number(port) : protocol === 'https:' ? 443 : 80;
+  if (port !== '') return Number(port);
+  return protocol === 'https:' ? 443 : 80;
 }
 
 export function withoutBrackets(host: string): string {

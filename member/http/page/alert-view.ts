@@ -224,8 +224,9 @@ function entryRow(entry: HistoryEntry, nowMs: number): Html {
     return markup`${clipped(actText(entry), 200)}${entry.reason !== '' && `: ${clipped(entry.reason, 200)}`}<small>${time}</small>`;
   const outcome = entry.outcome.replace('-', ' ');
   const isBad = entry.outcome === 'refused' || entry.outcome === 'given-up';
+  const shown = isBad ? markup`<span class="tone CRITICAL">${outcome}</span>` : outcomeText(entry, outcome);
   return markup`${levelBadge(entry.level)} ${clipped(entry.message, 200)}
-    <small>${time} \u00b7 ${isBad ? markup`<span class="tone CRITICAL">${outcome}</span>` : outcomeText(entry, outcome)}</small>`;
+    <small>${time} \u00b7 ${shown}</small>`;
 }
 
 /** That a handler has passed a change on doesn't mean that anybody was told. */

@@ -96,8 +96,8 @@ function gapText({ shownName, responds, seenAt, value, error }: MemberLoad, now:
   const known =
     last === undefined ? 'Its load is unknown.' : `Its load is shown up to ${dayAndTime(Date.parse(last.time), now)}.`;
 
-  if (!responds)
-    return `${shownName} has not responded${seenAt === null ? '' : ` since ${dayAndTime(seenAt, now)}`}. ${known}`;
+  const since = seenAt === null ? '' : ` since ${dayAndTime(seenAt, now)}`;
+  if (!responds) return `${shownName} has not responded${since}. ${known}`;
   if (error?.code === 'not-found') return `${shownName} keeps no history of its load. That needs release 1.0.0.`;
   return error === null ? undefined : `${shownName} could not be read: ${error.message}. ${known}`;
 }

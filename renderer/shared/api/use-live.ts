@@ -138,6 +138,7 @@ export function useLastHeard(): readonly string[] {
 
 /** Like `useLastHeard`, but a lab whose members are all down has none. */
 export function useAsked(): readonly string[] {
-  const [answering, heard] = [useAnswering(), useLastHeard()];
+  const answering = useAnswering();
+  const heard = useLastHeard();
   return useIsLab() ? answering : heard;
 }

@@ -89,7 +89,8 @@ function Chooser({ isExport }: { readonly isExport: boolean }): ReactElement {
     if (problem === null) close();
     else setError(problem);
   };
-  const options = connection === null ? (isForOriginal ? ['--for', '1.5'] : []) : ['--from', connection];
+  const labOptions = isForOriginal ? ['--for', '1.5'] : [];
+  const options = connection === null ? labOptions : ['--from', connection];
   const found =
     listing === null || (isExport && typed === null)
       ? undefined

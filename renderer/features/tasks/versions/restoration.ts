@@ -45,9 +45,10 @@ export function restoredContent(
 /** The view masks the script's secrets, as the editor does. It can't know which vars are secret, so those are masked here. */
 export function versionText({ script, vars, dbrps, 'template-id': template }: TaskVersion): string {
   const clean = variableCleaner(script);
+  const sources = dbrps.map(({ db, rp }) => `${db}.${rp}`).join(', ');
   const facts = [
     ...(template === '' ? [] : [`template: ${template}`]),
-    ...(hasOwnDbrps(script) ? [] : [`reads: ${dbrps.map(({ db, rp }) => `${db}.${rp}`).join(', ')}`]),
+    ...(hasOwnDbrps(script) ? [] : [`reads: ${sources}`]),
     ...Object.entries(vars ?? {}).map(
       ([name, { value }]) => `${name}: ${JSON.stringify(clean(name, value, withMask('••••••••')))}`,
     ),

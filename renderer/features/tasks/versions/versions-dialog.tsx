@@ -152,7 +152,8 @@ function Comparison({ versions, chosen }: VersionProps): ReactElement {
     return <p className="flex-1 py-1.5 text-ink-2">This rule has not been changed since it was first saved.</p>;
 
   const [older, newer] = other.number < chosen.number ? [other, chosen] : [chosen, other];
-  const [before, after] = [versionText(older), versionText(newer)];
+  const before = versionText(older);
+  const after = versionText(newer);
 
   return (
     <div className="grid min-w-0 flex-1 grid-cols-1 content-start gap-3 overflow-y-auto p-0.5 pr-2.5">
