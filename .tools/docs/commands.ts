@@ -4,7 +4,7 @@ import type { CommandHelp, OptionHelp, ProgramHelp } from '../../member/base/com
 import { kapacitorHelp } from '../../member/cli/kapacitor-program.ts';
 import { kapacitorctlHelp } from '../../member/cli/kapacitorctl-program.ts';
 import { kapacitordHelp } from '../../member/cli/kapacitord-help.ts';
-import { blocks, code, codeBlock, prose, table } from './markdown.ts';
+import { blocks, code, codeBlock, prose, table, tableAfter } from './markdown.ts';
 
 const programs: readonly ProgramHelp[] = [labHelp, kapacitorHelp, kapacitorctlHelp, kapacitordHelp];
 
@@ -13,6 +13,32 @@ const leastSharers = 4;
 
 /** The introduction of the page explains these for all programs. */
 const explainedCommands = ['help', 'completion'];
+
+/** These commands are explained on a page of their own, so a link takes the place of their further lines of help. */
+const pages: Readonly<Record<string, string>> = {
+  'kapacitor-lab intended': '[Expected data](warnings.md#expected-data)',
+  'kapacitor-lab chaos': '[The chaos test](scenario-files.md#the-chaos-test)',
+  'kapacitor-lab rules': '[Using ready-made rules](../guides/rules.md)',
+  'kapacitor-lab test': '[Running tests](tests-and-backtests.md#running-tests)',
+  'kapacitor-lab check': '[Findings](findings.md)',
+  'kapacitor-lab plan': '[Plan and apply](plan-and-apply.md)',
+  'kapacitor-lab apply': '[Plan and apply](plan-and-apply.md)',
+  'kapacitor-lab project': '[Following a folder](project-files.md#following-a-folder)',
+  'kapacitor-lab export': '[Export](project-files.md#export)',
+  'kapacitor-lab save': '[Profiles](scenario-files.md#profiles)',
+  'kapacitor-lab open': '[Profiles](scenario-files.md#profiles)',
+  'kapacitor-lab copy': '[From a copy](plan-and-apply.md#from-a-copy)',
+  'kapacitor-lab rollout': '[Rolling out from a lab](plan-and-apply.md#rolling-out-from-a-lab)',
+  'kapacitor-lab import': '[Migrating](../guides/moving.md)',
+  'kapacitor-lab setup': '[Setup](servers.md#setup)',
+  'kapacitor restore': '[Versions](app.md#versions)',
+  'kapacitor ack': '[Acknowledging and clearing](silences-and-history.md#acknowledging-and-clearing)',
+  'kapacitor clear': '[Acknowledging and clearing](silences-and-history.md#acknowledging-and-clearing)',
+  'kapacitor history': '[History](silences-and-history.md#history)',
+  'kapacitor summary': '[Summaries](silences-and-history.md#summaries)',
+  'kapacitor send-again': '[Sending again](silences-and-history.md#sending-again)',
+  'kapacitorctl user': '[Users](../guides/users.md)',
+};
 
 interface Common {
   readonly options: readonly OptionHelp[];
@@ -46,37 +72,45 @@ function programText(program: ProgramHelp): string {
   const common = findCommon(program);
   const commands = Object.entries(program.commands).filter(([name]) => !explainedCommands.includes(name));
 
+  const isOwn = (option: OptionHelp): boolean => !common.options.some((other) => isSameOption(option, other));
+  const ownRows = ({ options = [] }: CommandHelp): readonly (readonly string[])[] =>
+    optionRows(program, options.filter(isOwn));
+  const entries = commands.map(([name, command]) => ({
+    link: `[${code(name)}](#${program.name}-${name})`,
+    rows: ownRows(command),
+  }));
+
   return blocks(
     `## ${program.name}`,
     commands.map(([name]) => `[${name}](#${program.name}-${name})`).join(' · '),
-    optionTable(program, program === kapacitordHelp ? 'Flag of `run`' : 'Common flag', common.options),
-    ...commands.map(([name, command]) => commandText(program, name, command, common)),
+    table(
+      [program === kapacitordHelp ? 'Flag of `run`' : 'Common flag', 'Meaning'],
+      optionRows(program, common.options),
+    ),
+    ...commands.map(([name, command], at) =>
+      blocks(
+        commandText(`${program.name} ${name}`, command, common),
+        tableAfter(entries.slice(0, at), ['Flag', 'Meaning'], ownRows(command)),
+      ),
+    ),
   );
 }
 
-function commandText(program: ProgramHelp, name: string, command: CommandHelp, common: Common): string {
-  const { words, text, more = [], options = [] } = command;
-  const isAmong = (option: OptionHelp, others: readonly OptionHelp[]): boolean =>
-    others.some((other) => isSameOption(option, other));
-
-  const ownOptions = options.filter((option) => !isAmong(option, common.options));
-
+function commandText(name: string, { words, text, more = [] }: CommandHelp, common: Common): string {
   // Rows and commands are laid out for a terminal. Sentences are not.
   const lines = more.filter((line) => line !== '' && !common.lines.has(line));
   const sentences = lines.filter((line) => !line.includes('  ') && /[.:]$/.test(line));
   const rows = lines.filter((line) => !sentences.includes(line));
 
-  const usage = code(`${program.name} ${name} ${words}`.trimEnd());
+  const page = pages[name];
   return blocks(
-    `### ${program.name} ${name}`,
-    usage,
-    prose([text, ...sentences].join(' ')),
+    `### ${name}`,
+    code(`${name} ${words}`.trimEnd()),
+    page === undefined ? prose([text, ...sentences].join(' ')) : `${prose(text)} See ${page}.`,
     rows.length === 0 ? '' : codeBlock('text', rows.join('\n')),
-    optionTable(program, 'Flag', ownOptions),
   );
 }
 
-function optionTable({ dashes }: ProgramHelp, title: string, options: readonly OptionHelp[]): string {
-  const rows = options.map(({ name, value, text }) => [code(`${dashes}${name} ${value ?? ''}`.trimEnd()), prose(text)]);
-  return table([title, 'Meaning'], rows);
+function optionRows({ dashes }: ProgramHelp, options: readonly OptionHelp[]): readonly (readonly string[])[] {
+  return options.map(({ name, value, text }) => [code(`${dashes}${name} ${value ?? ''}`.trimEnd()), prose(text)]);
 }

@@ -4,16 +4,13 @@ import type { Section } from '../../member/base/config/config-section.ts';
 import { tomlValue } from '../../member/config/print.ts';
 import { sections, top } from '../../member/config/schema.ts';
 import { handlerKinds } from '../../member/handlers/registry.ts';
-import { blocks, code, codeBlock, codeList, contents, prose, table } from './markdown.ts';
+import { blocks, code, codeBlock, codeList, contents, prose, table, withoutEffect } from './markdown.ts';
 import { sectionExample, topExample } from './section-examples.ts';
 
 type NamedField = readonly [key: string, field: Field<unknown>];
 
 export const sectionHeader = (name: string, { repeats }: Section<Fields>): string =>
   repeats ? `[[${name}]]` : `[${name}]`;
-
-/** People tune the numbers in these sections, so their rows say what a higher value does. */
-const tunedSections = ['alert', 'cluster'];
 
 const typeNames: Readonly<Record<FieldKind, string>> = {
   string: 'string',
@@ -39,21 +36,25 @@ export function configurationText(): string {
   const supported = all.filter(([, { hasEffect }]) => hasEffect);
   const unsupported = all.filter(([, { hasEffect }]) => !hasEffect);
   const unsupportedHeaders = unsupported.map(([name, section]) => sectionHeader(name, section));
+  const bareHeaders = supported
+    .filter(([, { repeats, soleIsBuiltIn }]) => repeats && !soleIsBuiltIn)
+    .map(([name, section]) => sectionHeader(name, section));
 
   return blocks(
     '## Sections',
     contents(supported.map(([name]) => name)),
     `These sections are accepted, so that an existing file loads, but have no effect: ${codeList(unsupportedHeaders)}.`,
+    `Each of these must set all the options that it needs, because most defaults are not applied to it: ${codeList(bareHeaders)}.`,
     '## Top level',
     'These options come before the first section.',
     codeBlock('toml', topExample),
-    optionTable(Object.entries(top), false),
+    optionTable(Object.entries(top)),
     '## TLS options',
     'Sections that connect to a server share these options.',
-    optionTable(Object.entries(tlsClient), false),
+    optionTable(Object.entries(tlsClient)),
     '## Options of alert services',
-    'You can change an alert service [without a restart](http-api.md#configuration-overrides). Its section says which of these options it takes.',
-    optionTable(serviceOptions, false),
+    'You can change an alert service [without a restart](http-api.md#configuration-overrides). Its section says which of these options it takes, and the entry of [its handler](handlers.md#kinds) has an example.',
+    optionTable(serviceOptions),
     ...supported.map(([name, section]) => sectionText(name, section)),
   );
 }
@@ -67,14 +68,10 @@ function sectionText(name: string, section: Section<Fields>): string {
   const listed = fields.filter(
     (entry) => ![...ignored, ...common].includes(entry) && !(hasTls && entry[0] in tlsClient),
   );
-  const ignoredLines = ignored.map(([key, { help }]) => `${code(key)} ${prose(help.replace('Has', 'has'))}`);
 
   const kind = handlerKinds.find(({ service }) => service?.name === name)?.kind;
   const notes = [
     kind !== undefined && `The service of [${code(kind)} handlers](handlers.md#${kind}).`,
-    section.repeats &&
-      !section.soleIsBuiltIn &&
-      'It can appear several times. Each one must set all the options that it needs, because most defaults are not applied to it.',
     common.length > 0 && `It [also takes](#options-of-alert-services) ${codeList(common.map(([key]) => key))}.`,
     section.overridable &&
       kind === undefined &&
@@ -85,19 +82,15 @@ function sectionText(name: string, section: Section<Fields>): string {
   return blocks(
     `## ${code(sectionHeader(name, section))}`,
     notes.join(' '),
-    codeBlock('toml', sectionExample(name, section)),
-    optionTable(listed, tunedSections.includes(name)),
-    ignoredLines.join(' '),
+    // The entry of the service's handler has the example.
+    common.length > 0 && kind !== undefined ? '' : codeBlock('toml', sectionExample(name, section)),
+    optionTable(listed),
+    withoutEffect(ignored.map(([key]) => key)),
   );
 }
 
-function optionTable(fields: readonly NamedField[], showsTradeOffs: boolean): string {
-  const rows = fields.map(([key, field]) => [
-    code(key),
-    typeNames[field.kind],
-    defaultText(field),
-    meaning(field, showsTradeOffs),
-  ]);
+function optionTable(fields: readonly NamedField[]): string {
+  const rows = fields.map(([key, field]) => [code(key), typeNames[field.kind], defaultText(field), meaning(field)]);
   return table(['Option', 'Type', 'Default', 'Meaning'], rows);
 }
 
@@ -109,15 +102,15 @@ function defaultText(field: Field<unknown>): string {
   return value === '""' ? '' : code(value);
 }
 
-function meaning({ help, choices, keys, secret, tradeOff }: Field<unknown>, showsTradeOff: boolean): string {
-  const values = choices.filter((choice) => choice !== '').map((choice) => `"${choice}"`);
+function meaning({ help, choices, keys, secret }: Field<unknown>): string {
+  const values = choices.filter((choice) => choice !== '');
 
   return [
     prose(help),
-    values.length > 0 && `Values: ${values.map(code).join(', ')}.`,
+    values.some((value) => !help.includes(code(value))) &&
+      `Values: ${values.map((value) => code(`"${value}"`)).join(', ')}.`,
     keys.length > 0 && `Keys: ${keys.map(code).join(', ')}.`,
     secret && 'Secret.',
-    showsTradeOff && tradeOff !== null && `*Gain:* ${prose(tradeOff.gain)} *Price:* ${prose(tradeOff.price)}`,
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');

@@ -25,7 +25,6 @@ function checked(folder) {
 
 test.for([
   'script-tests.md#script-tests',
-  '../reference/tests-and-backtests.md#a-series-in-its-own-file',
   '../reference/tests-and-backtests.md#a-batch-script',
   '../reference/tests-and-backtests.md#a-roll-up',
 ])('the script test in %s passes as printed', async (place) => {

@@ -20,8 +20,7 @@ export const optionMeanings: Readonly<Record<string, string>> = {
   'group.by': 'Alerts with the same values in these tags form a group. Without tags, all alerts do.',
   'group.topic': 'The topic that gets one alert for each group.',
   'group.message': 'A [template](messages.md#group-messages). By default, the count and the first IDs.',
-  'mqtt.qos':
-    'The quality of service: 0, 1 or 2. The default is 1. With 0, a lost message counts as sent. A topic handler also takes `at-most-once`, `at-least-once` or `exactly-once`.',
+  'mqtt.qos': 'The quality of service: 0, 1 (the default) or 2.',
   'post.body': 'A [template for the request](messages.md#a-custom-body). By default, the event as JSON.',
   'publish.topics': 'The topics that get the event, as a list.',
   'tcp.address': 'The host and port.',
@@ -30,11 +29,10 @@ export const optionMeanings: Readonly<Record<string, string>> = {
 /** What tends to surprise people. */
 export const handlerNotes: Readonly<Record<string, string>> = {
   aggregate:
-    "The summary has the highest level of its interval's events. If those are only recoveries while other alerts last, it keeps its level, " +
-    'and its details end with `Other alerts are still open.` Match `changed() == TRUE` to leave such summaries out. ' +
-    'The next new fault counts as a change, and an OK goes right before it, except to chats and mail. ' +
+    "The summary has the highest level of its interval's events. If those are only recoveries while other alerts last, it keeps its level. " +
+    'Match `changed() == TRUE` to leave such summaries out. ' +
     'To page once for many alerts, use [`group`](#group).',
-  exec: `The program runs as the member's user, and gets [the event's JSON](messages.md#webhook-json) on standard input. No shell is involved, so give each argument separately, as in \`.exec('/usr/bin/python3', '/opt/notify.py')\`. Arguments are fixed strings, not templates. Read the level, tags and values from the JSON instead:
+  exec: `The program runs as the member's user. No shell is involved, so give each argument separately. Arguments are fixed strings, not templates. Read the level, tags and values from [the JSON](messages.md#webhook-json) instead:
 
 \`\`\`python
 import json, sys
@@ -46,9 +44,10 @@ print(event["level"], series["tags"]["host"], fields)
 \`\`\`
 
 The program runs for recoveries too. Its output is logged only if it exits with an error, and it isn't run again on that member. It is killed after an hour. The handler doesn't wait for a job that the program leaves running.`,
-  log: 'Each event is one line of [JSON](messages.md#webhook-json). In a script, every member writes its own file.',
+  log: 'In a script, every member writes its own file.',
   mqtt:
-    "The payload is the alert's message, so write that as JSON if your subscribers expect it. The topic may be a template.\n\n" +
+    "The payload is the alert's message, so write that as JSON if your subscribers expect it. The topic may be a template. " +
+    'With `qos: 0`, a lost message counts as sent. A topic handler also takes `at-most-once`, `at-least-once` or `exactly-once`.\n\n' +
     "In a cluster, leave the service's `client-id` empty, because a broker allows one connection for each ID. " +
     'Members that disconnect each other twice in a minute make their IDs unique.',
   opsgenie2:
@@ -59,7 +58,7 @@ The program runs for recoveries too. Its output is logged only if it exits with 
     "The routing key is that of an Events API v2 integration. The alert's ID is the incident's deduplication key, its level the " +
     'severity, and its tag `host` the source. An OK resolves the incident, so keep the level and the time out of the ID, ' +
     "and don't use `.noRecoveries()`.",
-  post: `[Messages and webhooks](messages.md#webhook-json) shows the JSON. Any 2xx response counts as delivered. The method is always POST.
+  post: `[Messages and webhooks](messages.md#webhook-json) shows the JSON. The method is always POST.
 
 To keep a login or a token out of scripts, define an endpoint in \`kapacitor.conf\`, and call \`.post().endpoint('billing')\`:
 
@@ -69,19 +68,12 @@ endpoint = "billing"
 url = "https://billing.example.com/alerts"
 headers = { Content-Type = "application/json", X-Api-Key = "YOUR-KEY" }
 basic-auth = { username = "kapacitor", password = "YOUR-PASSWORD" }
-alert-template = '{"text": {{ json .Message }}}'
 \`\`\``,
   slack: `> **A Slack app's webhook ignores \`channel\`.** To reach several channels, use a token, or a webhook for each.
 
 Each webhook or token gets a \`[[slack]]\` section with a \`workspace\` name, and one of them is the default. A token needs the scope \`chat:write\`, and its app must be in the channel:
 
 \`\`\`toml
-[[slack]]
-enabled = true
-default = true
-workspace = "ops"
-url = "https://hooks.slack.com/services/example"
-
 [[slack]]
 enabled = true
 workspace = "bot"

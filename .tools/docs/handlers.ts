@@ -6,7 +6,7 @@ import type { ScriptHandler, ScriptProperty } from '../../member/handlers/script
 import { sectionHeader } from './configuration.ts';
 import { exampleFiles } from './handler-examples.ts';
 import { handlerNotes, optionMeanings, topicOnly } from './handler-notes.ts';
-import { blocks, code, codeBlock, contents, prose, table } from './markdown.ts';
+import { blocks, code, codeBlock, contents, prose, withoutEffect, withoutEmptyColumns } from './markdown.ts';
 
 export function handlersText(): string {
   return blocks(contents(handlerKinds.map(({ kind }) => kind)), ...handlerKinds.map(handlerText));
@@ -49,22 +49,24 @@ function optionTable({ kind, form, script, service }: HandlerKind): string {
     const meaning = optionMeanings[`${kind}.${name}`] ?? prose(property?.text ?? help ?? `${label}.`);
     const isOfService = section !== undefined && name in section.fields && name !== section.elementKey;
     const fallback = isOfService && !namesakes.includes(`${kind}.${name}`) ? 'From the service' : '';
-    return [code(name), code(property?.example ?? ''), fallback, meaning];
+    return [
+      code(name),
+      code(property?.example ?? ''),
+      fallback,
+      meaning.replace(/,? instead of the configured one/, ''),
+    ];
   });
 
   const shown = new Set(optionRows.map(([, example]) => example));
-  const scriptRows = properties
-    .filter(({ example }) => !shown.has(code(example)))
+  const scriptOnly = properties.filter(({ example }) => !shown.has(code(example)));
+  const ignored = scriptOnly.filter(({ text }) => text.startsWith('Has no effect'));
+  const scriptRows = scriptOnly
+    .filter((property) => !ignored.includes(property))
     .map(({ example, text }) => ['', code(example), '', prose(text)]);
 
-  return withoutEmptyColumns(['Option', 'In a script', 'Default', 'Meaning'], [...optionRows, ...scriptRows]);
-}
-
-function withoutEmptyColumns(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const isUsed = (_cell: string, column: number): boolean => rows.some((row) => row[column] !== '');
-  return table(
-    head.filter(isUsed),
-    rows.map((row) => row.filter(isUsed)),
+  return blocks(
+    withoutEmptyColumns(['Option', 'In a script', 'Default', 'Meaning'], [...optionRows, ...scriptRows]),
+    withoutEffect(ignored.map(({ example }) => example)),
   );
 }
 

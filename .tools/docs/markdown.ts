@@ -28,6 +28,41 @@ export function codeList(names: readonly string[]): string {
   return new Intl.ListFormat('en-GB').format(names.map(code));
 }
 
+/** Empty if there are no names. */
+export const withoutEffect = (names: readonly string[]): string =>
+  names.length === 0 ? '' : `${codeList(names)} ${names.length === 1 ? 'has' : 'have'} no effect.`;
+
+/** An entry refers to an earlier one if they have at least so many rows in common. */
+const leastSharedRows = 3;
+
+interface Entry {
+  readonly link: string;
+  /** Each row begins with its name. */
+  readonly rows: readonly (readonly string[])[];
+}
+
+/** The entry's table. The rows that an earlier entry has too are only named, with a link to that entry. */
+export function tableAfter(earlier: readonly Entry[], head: readonly string[], rows: Entry['rows']): string {
+  const matches = earlier.map((entry) => ({
+    link: entry.link,
+    shared: rows.filter((row) => entry.rows.some((other) => other.join() === row.join())),
+  }));
+  const [best] = matches.toSorted((a, b) => b.shared.length - a.shared.length);
+  if (best === undefined || best.shared.length < leastSharedRows) return withoutEmptyColumns(head, rows);
+
+  const own = rows.filter((row) => !best.shared.includes(row));
+  const names = new Intl.ListFormat('en-GB').format(best.shared.map(([name = '']) => name));
+  return blocks(withoutEmptyColumns(head, own), `It takes ${names}, as ${best.link} does.`);
+}
+
+export function withoutEmptyColumns(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  const isUsed = (_cell: string, column: number): boolean => rows.some((row) => row[column] !== '');
+  return table(
+    head.filter(isUsed),
+    rows.map((row) => row.filter(isUsed)),
+  );
+}
+
 /** The name that a help's example calls, which may differ in case from the one in the definition. */
 export function calledName(name: string, example: string): string {
   const called = example.slice(1, 1 + name.length);

@@ -10,7 +10,7 @@ import type {
 } from '../../member/tick/evaluate/describe.ts';
 import { offersOf, type Offer } from '../../member/tick/evaluate/offers.ts';
 import { goTextOf } from '../../member/tick/evaluate/value.ts';
-import { blocks, calledName, code, codeBlock, contents, prose, table } from './markdown.ts';
+import { blocks, calledName, code, codeBlock, contents, prose, table, tableAfter } from './markdown.ts';
 import { nodeNotes, propertyArguments } from './node-notes.ts';
 
 /** A node's properties are known only once it exists, so each node is created with these arguments. */
@@ -67,7 +67,7 @@ export function nodesText(): string {
   return blocks(
     contents(['Aggregates', ...others.map(({ name }) => name)]),
     aggregatesText(aggregates),
-    ...others.map((node) => nodeText(node, definitionOf('alert'))),
+    ...others.map((node, at) => nodeText(node, others.slice(0, at), definitionOf('alert'))),
   );
 }
 
@@ -92,7 +92,7 @@ function aggregatesText(aggregates: readonly Node[]): string {
   );
 }
 
-function nodeText(node: Node, alertDefinition: ObjectDefinition): string {
+function nodeText(node: Node, earlier: readonly Node[], alertDefinition: ObjectDefinition): string {
   const [text, shortExample] = present(node.help, `${node.name} has no help`);
   const { example = shortExample, notes = '' } = nodeNotes[node.name] ?? {};
   const heading = [`## ${node.name}`, code(nodeSignature(node)), prose(text), codeBlock('js', example)];
@@ -103,27 +103,40 @@ function nodeText(node: Node, alertDefinition: ObjectDefinition): string {
   const properties = propertiesOf(node);
   const handlers = handlerKinds.flatMap(({ kind, script }) => {
     const property = properties.find(({ name }) => name === script?.name);
-    return property === undefined ? [] : { property, link: `[\`.${property.name}()\`](handlers.md#${kind})` };
+    return property === undefined ? [] : `[\`.${property.name}()\`](handlers.md#${kind})`;
   });
 
-  const own = properties.filter((property) => !handlers.some((handler) => handler.property === property));
-  const rows = own.map((property) => [
-    code(propertySignature(property)),
-    defaultOf(node.object, property.name),
-    prose(property.help?.[0] ?? ''),
-  ]);
-  const hasDefaults = rows.some(([, value]) => value !== '');
-  const keep = (_cell: string, column: number): boolean => column !== 1 || hasDefaults;
+  const entries = earlier.map((other) => ({
+    link: `[${code(other.name)}](#${other.name.toLowerCase()})`,
+    rows: propertyRows(other),
+  }));
 
   return blocks(
     ...heading,
-    table(
-      ['Property', 'Default', 'Meaning'].filter(keep),
-      rows.map((row) => row.filter(keep)),
-    ),
-    handlers.length === 0 ? '' : `Inline handlers: ${handlers.map(({ link }) => link).join(', ')}.`,
+    tableAfter(entries, ['Property', 'Default', 'Meaning'], propertyRows(node)),
+    handlers.length === 0 ? '' : `Inline handlers: ${handlers.join(', ')}.`,
     notes,
   );
+}
+
+/** The help of such a property names the one to use, and the editor shows that. */
+const isSuperseded = ({ help }: Offer): boolean => /Use \w+\(\) instead\.$/.test(help?.[0] ?? '');
+
+/** Leaves out the inline handlers, which have their own page. */
+function propertyRows(node: Node): readonly (readonly string[])[] {
+  const isHandler = ({ name }: Offer): boolean => handlerKinds.some(({ script }) => script?.name === name);
+
+  return propertiesOf(node)
+    .filter((property) => !isHandler(property) && !isSuperseded(property))
+    .map((property) => {
+      const value = defaultOf(node.object, property.name);
+      const text = property.help?.[0] ?? '';
+      return [
+        code(propertySignature(property)),
+        value,
+        prose(value === '' ? text : text.replace(/ Defaults to .*/, '')),
+      ];
+    });
 }
 
 function propertiesOf({ object }: Node): readonly Offer[] {
