@@ -11,6 +11,11 @@
  *
  * Two clusters can still arise if most members lose their data while the others can't be reached. Members check the
  * list once a minute, and warn.
+ *
+ * A new member takes no data until it has joined, for at most 15 s. While a cluster answers, it then holds its alerts
+ * back like silenced ones (rule D36), for at most two minutes. Handlers in scripts still send, unless members share
+ * them. After that time, or 15 s without an answer, it sends alone, warns, and keeps looking. Why: alone, it would
+ * repeat the alerts that the others send.
  */
 import { earliest, never, type Millis } from '../base/time/deadline.ts';
 import { quoting, warning, warningTexts, type Warning } from '../health/warnings/warning.ts';

@@ -1,6 +1,9 @@
 /**
  * If the store has no identity yet, reads the `server.id` and `cluster.id` that Kapacitor 1.5.4 left in the data folder
  * (rule D1).
+ *
+ * Files named `server.id` and `cluster.id`, as the original writes them, are imported once. Why: two copies of the same
+ * fact drift apart.
  */
 import fs from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,10 @@
-/** Tells callers on this computer from all others. A member without logins serves only the former (rule D27). */
+/**
+ * Tells callers on this computer from all others. A member without logins serves only the former (rule D27).
+ *
+ * A caller is local if it comes from loopback or one of the computer's own addresses, and has no `Forwarded` or
+ * `X-Forwarded-For` header. A request with the owner secret counts as a login. `allow-without-login` has no effect
+ * while the configuration has a mistyped key for logins, TLS or secrets (rule D3).
+ */
 import type { IncomingHttpHeaders } from 'node:http';
 import { isThisComputer } from '../io/senders/this-computer.ts';
 

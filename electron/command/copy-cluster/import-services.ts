@@ -1,4 +1,12 @@
-/** The part of `kapacitor-lab import` that copies the configuration of alert services. */
+/**
+ * The part of `kapacitor-lab import` that copies the configuration of alert services.
+ *
+ * A shared service is saved once. With `--all-members`, the import leaves a service alone if any member has it already,
+ * or fails to show its settings.
+ *
+ * A service that the member refuses, or that our members don't have, is listed, and doesn't fail the import. The list
+ * may leave out one that the members already have with the same settings.
+ */
 import { listTasks } from '../../../member/api/routes/tasks.ts';
 import type { Result } from '../../../member/base/errors/result.ts';
 import type { CopyResult } from '../../contract/connections.ts';

@@ -1,4 +1,9 @@
-/** Writes the sample data and the user's series, once a second. */
+/**
+ * Writes the sample data and the user's series, once a second.
+ *
+ * The sample hosts report all the ready-made rules' inputs every five seconds. Their `cpu` points come every second,
+ * and have no rack. A host has one incident at a time.
+ */
 import { present } from '../../../member/base/errors/assert.ts';
 import { grouped } from '../../../member/base/values/grouped.ts';
 import { samplePlace } from '../../contract/lab-series.ts';

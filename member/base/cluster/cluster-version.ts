@@ -7,6 +7,10 @@
  *   version was a second path through the code that decides what is sent.
  * - Only running members count for that. The stored records of a cluster that was stopped may name any version. Each
  *   member replaces its own when it starts.
+ *
+ * A member below the cluster's version is kept out, and the others refuse its calls and its gossip. So are members that
+ * have no version of metadata or the store in common. Only the older side fails `/health`; the newer one warns. Why: a
+ * load balancer must keep the members that work.
  */
 
 /** The RPC version of this release. */

@@ -101,6 +101,8 @@ export const backup: Command = {
     if (damage !== undefined) throw failed(`the backup is damaged: ${damage}. Nothing was written to ${path}`);
     try {
       // A backup contains the cluster's key, so only the file's owner may read it.
+      // If no temporary file can be made beside it, or given its owner, the old backup is overwritten in place. A crash
+      // at that moment can spoil it.
       await replaceNamedFile(path, reply.body, 0o600);
     } catch (error) {
       throw failed(`cannot write ${path}: ${errorText(error)}`);

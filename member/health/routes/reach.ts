@@ -7,6 +7,10 @@
  *   receiver of a node that only warns counts as a chat.
  * - If you edit a node's topic, its highest level or the pager in its script, the member learns the node again. That
  *   doesn't excuse a topic that leads to nobody, such as a misspelt one.
+ *
+ * A member follows each alert node to its receivers: through the handlers in the script, global ones, and those of its
+ * topic, also behind `publish`, `aggregate` and `group`. A `match` counts as far as the script decides it. A `match`
+ * that depends on the data counts as open.
  */
 import { grouped } from '../../base/values/grouped.ts';
 import type { AlertLevel, KnownOutline, OutlinedAlert } from './outline.ts';

@@ -1,6 +1,9 @@
 /**
  * Slows down the guessing of passwords. Failures count against the sender's address and never against a name, so a
  * stranger can't lock a user out. Even from the guesser's own address, the right password only has to wait.
+ *
+ * After a wrong password, the next logins from that address, or from that IPv6 /64, wait on that member for up to 4 s
+ * each.
  */
 export interface PaceClock {
   nowMs(): number;

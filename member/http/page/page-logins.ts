@@ -1,4 +1,10 @@
-/** Logs people in to the page, and checks each of their requests against this member's users (rule D44). */
+/**
+ * Logs people in to the page, and checks each of their requests against this member's users (rule D44).
+ *
+ * A login that has ended never becomes valid again. With a meta service, a removal or a new password ends a login
+ * within `[auth] cache-expiration`. With LDAP, the meta service doesn't show a changed password. Then only a logout, a
+ * new cluster key, a removal and the lifetime end a login.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { basePath, firingPath, silencesPath } from '../../api/paths.ts';
 import { err, ok, type Result } from '../../base/errors/result.ts';

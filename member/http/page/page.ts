@@ -25,6 +25,16 @@
  *   `login-pace.test.ts`, `sender-address.test.ts`.
  * - Open a lab's page as another user, through a proxy or by DNS rebinding: the owner check, and checks of `Host` and
  *   of a proxy's headers. See `other-users.spec.ts`, `on-call-page.test.ts`.
+ *
+ * Outside a lab, the page stays off without `auth-enabled`, or with `accept-any-user`. Alerts then have no link, and a
+ * member that has a `page-url` warns about it. If `page-url` has a path, such as `/east`, the proxy may pass on
+ * `/east/on-call/` with or without it. A proxy may add `Referrer-Policy: no-referrer`, and a single sign-on may add
+ * cookies of up to 100 kB.
+ *
+ * Long texts and lists are shortened, so that the page stays under 50 kB. The link of an ID that takes over 300
+ * characters in a URL may stop working before the history has lost the alert. With `share-script-handlers` off, an
+ * alert of a handler in a script is firing only on the members that run its task. The others show it from the history,
+ * and can't acknowledge it.
  */
 import { alertPlace, pagePath } from '../../base/alerts/page-link.ts';
 import { decodePath } from '../../io/network/clean-path.ts';

@@ -1,4 +1,10 @@
-/** Takes the visitor's name from a proxy that has logged the person in (rule D44). */
+/**
+ * Takes the visitor's name from a proxy that has logged the person in (rule D44).
+ *
+ * The headers open nothing of the API. Without the right secret they are ignored, and the page asks for a password. The
+ * proxy ends these logins, so the page has no *Log out*. The audit log shows a person's visit as a login, at most once
+ * an hour on each member.
+ */
 import { createHash, timingSafeEqual } from 'node:crypto';
 
 export interface ProxyLogin {

@@ -1,4 +1,10 @@
-/** The record of changes: one line of the log for each change, backup and login, at any log level (rule D27). */
+/**
+ * The record of changes: one line of the log for each change, backup and login, at any log level (rule D27).
+ *
+ * If changes, backups or logins to the page are refused, a member logs up to 100 of them at once, and then one a
+ * minute. The line `more refused requests` counts the rest. Requests with and without a valid login have separate
+ * limits.
+ */
 import type { LogField } from './log-event.ts';
 
 export interface AuditEntry {

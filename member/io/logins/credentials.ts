@@ -1,4 +1,9 @@
-/** Reads a request's credentials (users.md#who-may-call). They are verified in `admission.ts`. */
+/**
+ * Reads a request's credentials (users.md#who-may-call). They are verified in `admission.ts`.
+ *
+ * `Token` and `Bearer` mean the same. With Basic, the user `~subscriber` sends the token of an InfluxDB subscription as
+ * its password. The access log shows the query parameter `p` as `[REDACTED]`.
+ */
 import { err, ok, type Result } from '../../base/errors/result.ts';
 import type { Query } from '../network/query.ts';
 import { readBasic } from '../network/basic-auth.ts';

@@ -1,6 +1,8 @@
 /**
  * Bearer tokens: JSON Web Tokens signed with HMAC and the shared secret. Any other algorithm is rejected
  * (users.md#who-may-call).
+ *
+ * A token needs `exp` and `username`. `nbf` and `iat` are checked if present.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { err, ok, type Result } from '../../base/errors/result.ts';

@@ -3,6 +3,8 @@
  *
  * We write them ourselves, derived from the cluster's key, because a library slows the start, and its certificates
  * would need storing. The cost is that a certificate does not identify a single member.
+ *
+ * Certificates are valid from 2000 to 9999. Why: a wrong clock must not cut a member off.
  */
 import { sign, type KeyObject } from 'node:crypto';
 import { encodeCertificate } from '../../base/network/x509.ts';

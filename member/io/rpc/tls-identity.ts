@@ -1,6 +1,10 @@
 /**
  * The certificates that a member sends and trusts in a TLS handshake (rule D28). The certificate authority is derived
  * from a secret, so a handshake succeeds only if both sides know the same secret. The secret itself is never sent.
+ *
+ * An admin may bring certificates (rule D28). Set `[rpc] ssl-ca`, `ssl-cert` and `ssl-key` on every member. Members
+ * then present these certificates. The authority must sign certificates for members only, because names are not
+ * checked. The cluster's key is still needed: every call proves that the caller knows it.
  */
 import {
   createECDH,

@@ -3,6 +3,18 @@
  * validated as on one member, and written to the cluster's table (rule D48). Any other change stays on this member.
  *
  * This is the entry for shared services. `ServiceFollower` applies what the other members save.
+ *
+ * If a receiver refuses an alert whose service has changed since the attempt began, the member retries with the new
+ * settings. If a provisioning tool removes a service and adds it again, that service's alerts wait for up to a
+ * minute.
+ *
+ * A script that sends the same requests to each member keeps working: an identical `add` succeeds, and so does a second
+ * `remove`. An `add` with other values gets status 400. A member that lacks the option, or ignores overrides, keeps its
+ * own settings. Its store holds the shared secrets all the same, and so do the files in `removed/`.
+ *
+ * The table has one entry for each element, under `/services/SECTION/ELEMENT`. The later stamp wins whole, and a value
+ * that the saving member didn't know is first written to `removed/`. Refusals, the answer and the wait after a start
+ * are those of rule D46. Services are applied before tasks.
  */
 import type { SharedSections } from '../../api/effective-config.ts';
 import { err, ok, type Result } from '../../base/errors/result.ts';

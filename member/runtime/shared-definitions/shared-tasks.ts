@@ -16,6 +16,9 @@
  * A member that reaches fewer than half of the members refuses saves. It still enables a task, with the earliest stamp
  * that follows the version it has. Why: Chronograf saves by disabling and enabling, so a refusal would leave the rule
  * off. With a later stamp, the enabling would undo what the others have saved or deleted meanwhile.
+ *
+ * Only the member that took a save has it in its audit log. A change that only waits for a member that is down raises
+ * no warning of its own.
  */
 import type { SharedTasksView } from '../../api/shared-tasks.ts';
 import { err, ok, type Result } from '../../base/errors/result.ts';

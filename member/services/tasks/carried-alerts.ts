@@ -1,6 +1,9 @@
 /**
  * Keeps the open alerts that an import has brought from another server, until a task takes them over. Each task uses
  * the last import that named it while it was disabled.
+ *
+ * Importing again replaces the carried alerts, and drops those that have ended. Tasks that already run on the member
+ * keep their own levels. A carried alert is not repeated, and is in no group, until data comes for it.
  */
 import { joinKey } from '../../alerts/model/event-key.ts';
 import { carriedAlert, type CarriedAlert, type CarryOrder } from '../../api/carried-alerts.ts';

@@ -6,6 +6,8 @@
  * (rule D27). `[auth] enabled = false` switches the meta service off. A member with no users lets nobody in, and logs
  * this at startup. An authenticated user is cached for `cache-expiration`, or until the file changes. `[auth]
  * accept-any-user = true` accepts any name and password, as 1.5.4 does.
+ *
+ * If the member can't reach its meta service to look up a user, the answer is 503.
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import { err, ok, type Result } from '../../base/errors/result.ts';

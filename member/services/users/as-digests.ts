@@ -1,6 +1,8 @@
 /**
  * Replaces the texts in a definition by digests, for a login that may only plan (rule D27). Whoever has the files can
  * tell which texts are the same. What looks like a secret is removed first, so that a digest can't confirm a guess at it.
+ *
+ * A text is a string in a variable or an option, or a line of a script that has a string, a pattern or a comment.
  */
 import { createHash } from 'node:crypto';
 import { digestText } from '../../api/hidden.ts';

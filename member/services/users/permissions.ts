@@ -1,6 +1,11 @@
 /**
  * What a user may do (rule D27). These are the InfluxDB Enterprise permissions that are relevant to Kapacitor. They
  * apply to all databases (scope "") or to a single one; the distinction matters only for writing points.
+ *
+ * By route, `/config` needs `KapacitorConfigAPI`, writing needs `WriteData`, and `KapacitorAPI` allows everything else
+ * except `/users`. That needs all three, with `WriteData` for all databases. `KapacitorRead`, `KapacitorSilence` and
+ * `KapacitorPlan` can read tasks, templates, topics, handlers, alerts, their history, silences, statistics and the
+ * cluster's state. Logs, backups, recordings and service tests are closed to them.
  */
 import { handlerChecksPath } from '../../api/handler-check.ts';
 import {

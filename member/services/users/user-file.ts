@@ -2,6 +2,8 @@
  * A member without a meta service (InfluxDB Enterprise's user store) keeps its users in a JSON file that only the
  * file's owner can read. The format matches the meta service's user list, so that list can be used as is. Changes take
  * effect on the next request.
+ *
+ * If the file is a symbolic link, `user add` and `user password` replace its target, which keeps its owner and mode.
  */
 import fs, { chownSync, lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';

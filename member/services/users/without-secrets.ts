@@ -2,6 +2,10 @@
  * Removes what could be a secret from an answer, for a user who may only read or silence (rule D27). A key can be
  * anywhere in a script, in a handler's URL, or in the words of a receiver that echoes the request. So these parts are
  * hidden whole, instead of searched.
+ *
+ * Such a login therefore can't compare scripts between members. An error keeps a receiver's HTTP status, as in
+ * `status 400: [hidden…]`. The causes in warnings are hidden too, and `/metrics` shows the texts of errors only to a
+ * login with `KapacitorAPI`.
  */
 import { hiddenText } from '../../api/hidden.ts';
 import { errorParts } from '../../base/errors/error-words.ts';

@@ -1,4 +1,18 @@
-/** What `setup --from` takes from the configuration of InfluxData's Kapacitor. Has no side effects. */
+/**
+ * What `setup --from` takes from the configuration of InfluxData's Kapacitor. Has no side effects.
+ *
+ * `INFLUX_URL`, `INFLUX_USERNAME` and `INFLUX_PASSWORD` override the default InfluxDB. If its address is `localhost`,
+ * `setup` asks for another. Files and programs that an option names are listed, and not copied. The members don't store
+ * their statistics in InfluxDB, because the old server might subscribe to them.
+ *
+ * The topic `no-data` gets a handler for each service that has its own key and recipient. If there is none, `setup`
+ * asks for PagerDuty and Slack. If the old server has no subscriptions, there is no rule `data_silent`.
+ *
+ * With a global service, the heartbeat is left out. The service gets `data_silent` without a handler, and the cluster's
+ * own problems once from each member. With a global deadman too, `data_silent` counts all points of a database that the
+ * stream tasks read. If InfluxDB has several, and `--dbrp` names none, that rule is left out. So is the task
+ * `problems`, unless one point every 10 s is well above the deadman's threshold.
+ */
 import { isEmpty } from '../../../../member/base/config/config-fields.ts';
 import { err, ok, type Result } from '../../../../member/base/errors/result.ts';
 import { tomlEntries } from '../../../../member/base/config/toml-text.ts';
