@@ -74,10 +74,23 @@ function pagesListedIn(section: Section): readonly Page[] {
   return listed;
 }
 
-/** Each section of the index is a chapter. The index itself stands in for its introduction. */
+/** Each section of the index is a chapter. A page that the index links to again stays in its first chapter. */
+function chaptersOf(sections: readonly Section[]): Record<string, readonly Page[]> {
+  let placed = new Set<Page>();
+
+  return Object.fromEntries(
+    sections.map((section) => {
+      const added = new Set(pagesListedIn(section)).difference(placed);
+      placed = placed.union(added);
+      return [section.title, [...added]];
+    }),
+  );
+}
+
+/** The index itself stands in for its introduction. */
 export const chapters: Readonly<Record<string, readonly Page[]>> = {
   Contents: [indexPage],
-  ...Object.fromEntries(indexPage.sections.slice(1).map((section) => [section.title, pagesListedIn(section)])),
+  ...chaptersOf(indexPage.sections.slice(1)),
 };
 
 export interface Match {
