@@ -17,6 +17,7 @@ import { isSameReceiver } from '../ownership/holders.ts';
 import { pendingOf } from '../ownership/pending.ts';
 import type { OwnershipState } from '../ownership/state.ts';
 import type { StepContext } from '../step/state.ts';
+import { headsOf } from '../topics/topics.ts';
 import { endWait } from './copies.ts';
 import { observeMade, sendRestated, waitedFacts } from './own-deliveries.ts';
 import { isChat } from './receivers.ts';
@@ -78,7 +79,20 @@ function leadsOf(
   if (!isAbove(level, before?.level ?? 'OK')) return [];
 
   const due = waitingOksOf(state, event).filter((waiting) => isSameReceiver(waiting.spec, queue.spec));
+  const isFirstPage = (before?.level ?? 'OK') === 'OK';
+  if (due.length === 0 || (isFirstPage && continuesOtherTask(state, page))) return [];
   return due.map((waiting) => ({ ...waitedFacts(state, waiting), purpose: 'lead' }));
+}
+
+/** Whether the page goes on with another task's open alert, as after a rename. Both have then begun at the same time. */
+function continuesOtherTask(state: OwnershipState, page: Publication): boolean {
+  const topic = state.topics.get(page.topic);
+  if (topic === undefined || page.durationNs === 0n) return false;
+
+  return headsOf(topic, page.event).some(
+    ({ origin, level, timeNs, durationNs }) =>
+      origin?.task !== page.task && !isAbove(page.level, level) && timeNs - durationNs === page.timeNs - page.durationNs,
+  );
 }
 
 /** The last summary as an OK, if the handler wants one. A stored state keeps no rows. */

@@ -81,7 +81,11 @@ export interface AttachedAlert extends NodeTopics {
   readonly globals: readonly string[];
   /** Whether there is a `window` above the node. */
   readonly hasWindow: boolean;
+  /** Equal for nodes that judge the same data by the same conditions, in whatever task. */
+  readonly ruleHash: string;
   isCritical(): boolean;
+  /** When the last of its groups with an open alert counts as absent, unless more data arrives. 0 if none is open. */
+  readonly openUntilMs: () => Millis;
   opinion(question: Question): Opinion;
   /** When the node can no longer end this group's alert, unless more data arrives. */
   absentMs(group: string): Millis;

@@ -23,6 +23,13 @@ export function attachmentOf(scope: AlertScope, { groups, events, globals, tagNa
     tagNames,
     hasWindow: scope.traits.windowMs !== null,
     isCritical: () => [...states.values()].some(({ published }) => published.sent === critical),
+    ruleHash: context.memory?.upstreamHash ?? '',
+    openUntilMs() {
+      let untilMs = 0;
+      for (const { published, data } of states.values())
+        if (published.sent !== 0) untilMs = Math.max(untilMs, data.absentMs);
+      return untilMs;
+    },
     opinion: (question) => opinionOf(scope, groups, question),
     absentMs: (group) => groups.find(group)?.data.absentMs ?? never,
     reportingGroups: (nowMs) => groups.reporting(nowMs),
