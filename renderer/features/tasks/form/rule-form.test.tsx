@@ -91,7 +91,8 @@ test('has a hold and a recovery threshold, which must be on the healthy side', a
   expect(isOff()).toBe(false);
 });
 
-test('proposes a field even if a threshold is typed before the data has been read', async () => {
+/** Opens a new rule. Its data is read only once the result is called. */
+async function newTaskWithLateData(): Promise<() => Promise<void>> {
   const lab = await renderLab('topology');
   const request = lab.host.bridge.request.bind(lab.host.bridge);
   let answer;
@@ -102,9 +103,27 @@ test('proposes a field even if a threshold is typed before the data has been rea
   };
   act(() => openRuleFor(cpu));
   await lab.pass(500);
+  return async () => {
+    answer();
+    await lab.pass(500);
+  };
+}
+
+test('keeps the calculation and the grouping that are chosen before the data has been read', async () => {
+  const readData = await newTaskWithLateData();
+  type('combobox', 'When the', 'point');
+  fireEvent.change(screen.getByLabelText('One alert for each'), { target: { value: 'rack' } });
   type('spinbutton', 'Critical at', '10');
-  answer();
-  await lab.pass(500);
+  await readData();
+  expect(script()).toContain('usage_idle');
+  expect(script()).toContain(".groupBy('rack')");
+  expect(script()).not.toContain('window');
+});
+
+test('proposes a field even if a threshold is typed before the data has been read', async () => {
+  const readData = await newTaskWithLateData();
+  type('spinbutton', 'Critical at', '10');
+  await readData();
   expect(words()).toContain('the mean usage_idle of a host');
   expect(script()).toContain('var crit = 10.0');
   expect(script()).toContain('cpu-alerts');

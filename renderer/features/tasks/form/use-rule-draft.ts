@@ -33,7 +33,7 @@ export function useRuleDraft(draft: TaskDraft, rule: Rule): RuleDraft {
 
 /**
  * Fills a new rule's form from its measurement's data, as long as the form is untouched. The data may also arrive after
- * the user has typed a threshold, so a form that has never had a field is filled too.
+ * the user has typed a threshold, so a form that has never had a field is filled too. What the user has chosen stays.
  */
 function useProposal(
   { rule, script }: NewTask,
@@ -50,7 +50,11 @@ function useProposal(
   // This keeps a field that the user has deleted from being proposed again. It starts anew with each fresh draft.
   const hasHadField = useRef(!isUntouched);
 
+  // The rule as it was before the user's choices for this measurement.
+  const unchosen = useRef(rule);
+
   useEffect(() => {
+    if (isUntouched || rule.measurement !== unchosen.current.measurement) unchosen.current = rule;
     if (isUntouched) hasHadField.current = false;
     else if (rule.field !== '') hasHadField.current = true;
 
@@ -62,10 +66,22 @@ function useProposal(
 
     // A lab's sample topic is about the CPU, so other measurements get a topic of their own there.
     const usualTopic = arrived.name === 'cpu' || !isLab ? topicWithHandlers : topicFor(arrived.name);
+    const chosen = choicesIn(rule, unchosen.current);
+    unchosen.current = withMeasurement({ ...rule, take: unchosen.current.take }, arrived);
     const proposed = {
-      ...withMeasurement(rule, arrived),
+      ...unchosen.current,
+      ...chosen,
       topic: isUntouched || rule.topic === '' ? usualTopic : rule.topic,
     };
     changeNewTask({ rule: proposed, script: scriptOf(proposed) });
   }, [isUntouched, isNew, arrived, rule, topicWithHandlers, isLab]);
+}
+
+/** The parts of a proposal that the user has changed. */
+function choicesIn({ take, whole, only, each }: Rule, unchosen: Rule): Partial<Rule> {
+  return {
+    ...(take !== unchosen.take && { take, whole }),
+    ...(JSON.stringify(only) !== JSON.stringify(unchosen.only) && { only }),
+    ...(each.join() !== unchosen.each.join() && { each }),
+  };
 }
