@@ -10,8 +10,12 @@ interface ChoicesProps {
   readonly onChange: (source: Source) => void;
 }
 
-export function ProjectChoices({ source, project, onChange }: ChoicesProps): ReactElement {
+export function ProjectChoices({ source, project, onChange }: ChoicesProps): ReactElement | null {
   const { environment = '', ...rest } = source;
+  // Deploying one rule deletes nothing.
+  const canPrune = source.task === undefined;
+  if (!canPrune && project.environments.length === 0) return null;
+
   return (
     <div className="flex shrink-0 flex-wrap items-end gap-x-3 border-b border-line-1 px-5 py-2">
       {project.environments.length > 0 && (
@@ -23,13 +27,13 @@ export function ProjectChoices({ source, project, onChange }: ChoicesProps): Rea
           onChange={(value) => onChange(value === '' ? rest : { ...rest, environment: value })}
         />
       )}
-      <div className="pb-0.5 text-xs">
+      {canPrune && (<div className="pb-0.5 text-xs">
         <CheckField
           label="Prune what has no file"
           isOn={source.prunes === true}
           onChange={(prunes) => onChange({ ...source, prunes })}
         />
-      </div>
+      </div>)}
     </div>
   );
 }
