@@ -63,7 +63,11 @@ describe.for([
       for (const member of members) await send(request, member);
     };
     /** The changes of level that the pager has seen, such as `CO`. */
-    const told = () => site.pages.map(({ event }) => event.level[0]).filter((one, at, all) => one !== all[at - 1]).join('');
+    const told = () =>
+      site.pages
+        .map(({ event }) => event.level[0])
+        .filter((one, at, all) => one !== all[at - 1])
+        .join('');
 
     for (const handler of handlers) await send(createHandler(pagerTopic, handler));
     if (pagerTopic !== 'ops') await send(createHandler('ops', onward));
@@ -81,24 +85,27 @@ describe.for([
   }
 
   describe.for(Object.entries(ways))('%s', ([, make]) => {
-    test.for(['at once', 'late'])('keeps the incident open until the fault ends, if its data comes %s', async (when) => {
-      const opened = await open();
-      const { site, told } = opened;
-      if (when === 'late') site.mute('a');
-      await make(opened);
-      await site.pass(40_000);
-      site.fail('a');
-      await site.pass(40_000);
-      expect(told()).toBe('C');
+    test.for(['at once', 'late'])(
+      'keeps the incident open until the fault ends, if its data comes %s',
+      async (when) => {
+        const opened = await open();
+        const { site, told } = opened;
+        if (when === 'late') site.mute('a');
+        await make(opened);
+        await site.pass(40_000);
+        site.fail('a');
+        await site.pass(40_000);
+        expect(told()).toBe('C');
 
-      site.recover('a');
-      await site.pass(15_000);
-      expect(told()).toBe('CO');
+        site.recover('a');
+        await site.pass(15_000);
+        expect(told()).toBe('CO');
 
-      site.fail('a');
-      await site.pass(5_000);
-      expect(told()).toBe('COC');
-    });
+        site.fail('a');
+        await site.pass(5_000);
+        expect(told()).toBe('COC');
+      },
+    );
   });
 
   test('an OK that comes between a rename and the next point waits too', async () => {

@@ -27,13 +27,15 @@ export function ProjectChoices({ source, project, onChange }: ChoicesProps): Rea
           onChange={(value) => onChange(value === '' ? rest : { ...rest, environment: value })}
         />
       )}
-      {canPrune && (<div className="pb-0.5 text-xs">
-        <CheckField
-          label="Prune what has no file"
-          isOn={source.prunes === true}
-          onChange={(prunes) => onChange({ ...source, prunes })}
-        />
-      </div>)}
+      {canPrune && (
+        <div className="pb-0.5 text-xs">
+          <CheckField
+            label="Prune what has no file"
+            isOn={source.prunes === true}
+            onChange={(prunes) => onChange({ ...source, prunes })}
+          />
+        </div>
+      )}
     </div>
   );
 }
