@@ -91,7 +91,9 @@ function continuesOtherTask(state: OwnershipState, page: Publication): boolean {
 
   return headsOf(topic, page.event).some(
     ({ origin, level, timeNs, durationNs }) =>
-      origin?.task !== page.task && !isAbove(page.level, level) && timeNs - durationNs === page.timeNs - page.durationNs,
+      origin?.task !== page.task &&
+      !isAbove(page.level, level) &&
+      timeNs - durationNs === page.timeNs - page.durationNs,
   );
 }
 

@@ -3,11 +3,15 @@
  * can't be used, because adding one node renumbers all that follow it. A node is known by what it computes instead: its
  * own parameters, and those of the nodes above it.
  */
+import { textHash } from '../../base/values/murmur3.ts';
 import { integer, list, shape, text } from '../../base/values/shape.ts';
 import type { Dbrp } from '../task-types.ts';
 import type { PipelineNode } from '../graph/node.ts';
 import { readParameters, type Parameters } from '../graph/parameters.ts';
 import { ancestorsOf } from '../graph/walk.ts';
+
+/** The key of the row that lists the `NodeRecord`s. */
+export const nodesKey = 'nodes';
 
 /** What is stored about a node that remembers something. The names of these fields are stored too. */
 export type NodeRecord = {
@@ -35,6 +39,10 @@ const record = shape({
 });
 
 export const isNodeRecord = (value: unknown): value is NodeRecord => record(value, 'row') === null;
+
+export function upstreamHashOf({ grouping, lineage }: Pick<NodeRecord, 'grouping' | 'lineage'>): string {
+  return textHash([grouping, ...lineage].join());
+}
 
 /** A node of the present run, in the terms in which records are compared. */
 export interface Described extends Omit<NodeRecord, 'slot'> {

@@ -18,7 +18,6 @@
  * A new task's deadman starts with the groups of one that watches the same data, whether that is running, has just been
  * renamed, or is restored by an undo.
  */
-import { textHash } from '../../base/values/murmur3.ts';
 import { never, type Millis } from '../../base/time/deadline.ts';
 import type { JsonValue } from '../../base/cores/store.ts';
 import type { Dbrp } from '../task-types.ts';
@@ -29,11 +28,19 @@ import type { Parameters } from '../graph/parameters.ts';
 import { ancestorsOf } from '../graph/walk.ts';
 import type { MemoryPort } from '../ports/live-task.ts';
 import { NodeMemory } from './node-memory.ts';
-import { describe, isNodeRecord, matchNodes, type Described, type Match, type NodeRecord } from './node-record.ts';
+import {
+  describe,
+  isNodeRecord,
+  matchNodes,
+  nodesKey,
+  upstreamHashOf,
+  type Described,
+  type Match,
+  type NodeRecord,
+} from './node-record.ts';
 import { isGroupRow, parsePage, parsePageKey, type StoredGroup } from '../engine/stored-groups.ts';
+import { inheritedGroups } from './watch-lists.ts';
 
-/** The key of the row that lists the `NodeRecord`s. */
-const nodesKey = 'nodes';
 /** Changes are collected for `waitPerRowMs` per group that was saved last, but within these limits. */
 const shortestWaitMs = 1_000;
 const longestWaitMs = 10_000;
@@ -98,6 +105,13 @@ export class RunMemory {
     for (const [node, memory] of this.ofNode)
       memory.feeders = [...ancestorsOf([node])].flatMap((above) => this.ofNode.get(above) ?? []);
 
+    // A count of 0 makes a deadman save the group as its own.
+    const inherited = inheritedGroups(port.rows());
+    for (const [node, { stored: groups, upstreamHash }] of this.ofNode) {
+      if (node.remembers !== 'groups') continue;
+      for (const group of inherited.get(upstreamHash) ?? []) groups.push({ ...group, state: 0, page: null });
+    }
+
     for (const [key, row] of port.rows()) {
       const isUsed = key === nodesKey || options.scheduleKeys.has(key) || handOver(key, row, successors);
       if (!isUsed) port.set(key, null);
@@ -143,7 +157,7 @@ export class RunMemory {
       isPaged: node.remembers === 'state',
       slot,
       lastRun,
-      upstreamHash: textHash([grouping, ...lineage].join()),
+      upstreamHash: upstreamHashOf({ grouping, lineage }),
       groups,
       set: this.set,
       saveSoon: this.saveSoon,

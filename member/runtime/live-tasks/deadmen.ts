@@ -3,19 +3,25 @@
  * knows only the groups that it has seen, so the new task would never miss a host that is silent already.
  */
 import type { AttachedDeadman, AttachedRun, WatchList } from '../../pipeline/ports/attached-run.ts';
+import type { MemoryPort } from '../../pipeline/ports/live-task.ts';
+import { leaveForNextRun, storedWatchLists } from '../../pipeline/task-state/watch-lists.ts';
 
 type Runs = ReadonlyMap<string, { readonly run: AttachedRun; readonly runInTask: (work: () => void) => void }>;
 
 export class Deadmen {
   readonly #runs: Runs;
+  readonly #memoryOf: (task: string) => MemoryPort;
 
-  constructor(runs: Runs) {
+  constructor(runs: Runs, memoryOf: (task: string) => MemoryPort) {
     this.#runs = runs;
+    this.#memoryOf = memoryOf;
   }
 
-  /** Empty unless the task is running. */
   watchedBy(task: string): readonly WatchList[] {
-    return (this.#runs.get(task)?.run.deadmen ?? []).map((deadman) => ({
+    const running = this.#runs.get(task);
+    if (running === undefined) return storedWatchLists(this.#memoryOf(task).rows());
+
+    return running.run.deadmen.map((deadman) => ({
       upstreamHash: deadman.upstreamHash,
       groups: deadman.groups(0, Infinity),
       cleared: deadman.cleared(),
@@ -24,16 +30,20 @@ export class Deadmen {
 
   /**
    * Gives each deadman of a new task the groups of one that has watched the same data. That is one of `left`, or else
-   * a running one, because `apply` renames a task by creating the new one first.
+   * a running one, because `apply` renames a task by creating the new one first. A disabled task gets `left` when it starts.
    */
   takeOver(task: string, left: readonly WatchList[]): void {
     const running = this.#runs.get(task);
+    if (running === undefined) {
+      const lists = left.map((list) => ({ ...list, groups: [...list.groups, ...list.cleared] }));
+      return leaveForNextRun(this.#memoryOf(task), lists);
+    }
 
-    for (const deadman of running?.run.deadmen ?? []) {
+    for (const deadman of running.run.deadmen) {
       const list = left.find(({ upstreamHash }) => upstreamHash === deadman.upstreamHash);
       const groups =
         list === undefined ? this.#twinOf(deadman)?.groups(0, Infinity) : [...list.groups, ...list.cleared];
-      if (groups !== undefined && groups.length > 0) running?.runInTask(() => deadman.watch(groups));
+      if (groups !== undefined && groups.length > 0) running.runInTask(() => deadman.watch(groups));
     }
   }
 
