@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import type { Change } from '../../electron/deploy/change.ts';
 import { OpenAlerts } from '../../electron/deploy/checks/open-alerts.ts';
 import { probeReplacements, readMembers, type FetchedMember } from '../../electron/deploy/checks/run-checks.ts';
-import { definitionKey, flattenDefinitions, nameOfDefinition } from '../../electron/deploy/definition.ts';
+import { flattenDefinitions } from '../../electron/deploy/definition.ts';
+import { findExtras } from '../../electron/deploy/folder/extras.ts';
 import { projectChanges } from '../../electron/deploy/folder/project-changes.ts';
 import { mergeLabChanges } from '../../electron/deploy/lab/merge.ts';
 import { Outlines } from '../../electron/deploy/routes/outlines.ts';
@@ -73,12 +74,9 @@ const apply: Client = {
   run: (order) =>
     rollOut(order, order.answers.alerts === 'end', (members) => {
       const wanted = flattenDefinitions(definitionsOf(order.to, order.wiring));
-      const keys = new Set(wanted.map(definitionKey));
-      const held = members.flatMap(({ before }) => flattenDefinitions(before));
-      const extras = new Map(held.map((one) => [definitionKey(one), nameOfDefinition(one)]));
-      const removals = [...extras].filter(([key]) => !keys.has(key)).map(([, name]) => name);
-
       const entries = wanted.map((authored) => ({ authored, paths: [] }));
+      const extras = findExtras(entries, { ignored: [], prune: ['*'] }, members, []);
+      const removals = extras.filter(({ spared }) => spared === null);
       return projectChanges(entries, members, { isVersion1: false, removals });
     }),
 };

@@ -3,8 +3,11 @@ import { expect, test } from 'vitest';
 import { listVersions } from '../../member/api/routes/task-past.ts';
 import { createTask, deleteTask, replaceTask } from '../../member/api/routes/tasks.ts';
 import { createHandler, listHandlers } from '../../member/api/routes/topics.ts';
+import { clients } from './clients.ts';
+import { usualDraws } from './draws.ts';
 import { openEngine } from './engine.ts';
 import { changes, ruleHandlerOf, taskOf } from './rules.ts';
+import { plainWiring } from './table.ts';
 
 const [first] = changes.limit;
 const post = (name, more = {}) => ({
@@ -106,6 +109,30 @@ test.for([
   },
 );
 
+test.for([
+  ...shapes.map((shape) => [shape, inTopic, ['builds']]),
+  [[3, true], inScript, ['builds']],
+  [[1, false], inTopic, ['builds', 'runs']],
+])('a disabled deadman keeps its hosts when it is renamed (%j, %s, %j)', async ([shape, sending, names]) => {
+  const { site, change } = await silentHost(shape, 'silent', sending);
+  site.fail('a');
+  await site.pass(15_000);
+  await change({ ...rule, kind: 'disable' });
+  site.mute('a');
+
+  let id = rule.id;
+  for (const newName of names) {
+    await change({ ...rule, id, kind: 'rename', newName });
+    id = newName;
+  }
+  for (const name of site.names) site.crash(name, 1_000);
+  await site.pass(30_000);
+
+  await change({ ...rule, id, kind: 'enable' });
+  await site.pass(60_000);
+  expect(toldAt(site, 'first').slice(1)).toEqual(['OK silent:a', 'CRITICAL silent:a']);
+});
+
 test('a deadman that is deleted and defined again begins afresh', async () => {
   const { send, change, task, untilReturn } = await silentHost([3, true], 'silent', inTopic);
   await change({ ...rule, kind: 'delete' });
@@ -161,6 +188,69 @@ test.for([
     expect(await handlerIds()).toEqual(['pager']);
   },
 );
+
+/** Returns a function that runs `apply --prune` with an edit of the first version. */
+function applierOf(site) {
+  const members = site.names.map((name) => ({ name, api: site.client(name) }));
+  return async (edit, rollsBack = false) => {
+    const order = { ...usualDraws, site, wiring: plainWiring, to: { ...first, ...edit }, members, rollsBack, said: [] };
+    await site.finish(clients.apply.run(order));
+  };
+}
+
+test.for(shapes)('apply gives the new address the open alert, and both addresses its OK (%i, %s)', async (shape) => {
+  const { site, send } = await openEngine(...shape);
+  const apply = applierOf(site);
+  await apply({});
+  site.fail('a');
+  await site.pass(10_000);
+
+  // The second run must not prune the old address.
+  for (let run = 0; run < 2; run++) await apply({ url: 'http://pager/second' });
+  await site.pass(60_000);
+  expect([toldAt(site, 'first'), toldAt(site, 'second')]).toEqual([['CRITICAL job:a'], ['CRITICAL job:a']]);
+
+  site.recover('a');
+  await site.pass(30_000);
+  for (const name of ['first', 'second']) expect(toldAt(site, name)).toEqual(['CRITICAL job:a', 'OK job:a']);
+  expect((await send(listHandlers('ops'))).handlers).toHaveLength(1);
+});
+
+test('after a rollback, both addresses get the OK once', async () => {
+  const { site, send } = await openEngine(1, false);
+  const apply = applierOf(site);
+  await apply({});
+  site.fail('a');
+  await site.pass(10_000);
+
+  await apply({ url: 'http://pager/second' }, true);
+  site.recover('a');
+  await site.pass(60_000);
+  expect(toldAt(site, 'first')).toEqual(['CRITICAL job:a', 'CRITICAL job:a', 'OK job:a']);
+  expect(toldAt(site, 'second')).toEqual(['CRITICAL job:a', 'OK job:a']);
+  expect((await send(listHandlers('ops'))).handlers).toMatchObject([{ options: { url: first.url } }]);
+});
+
+test.for(shapes)('versions follow a rename by apply, and come back with its rollback (%i, %s)', async (shape) => {
+  const { site, send } = await openEngine(...shape);
+  const apply = applierOf(site);
+  const expectVersions = async (id, numbers) => {
+    for (const name of site.names)
+      expect((await send(listVersions(id), name)).versions.map(({ number }) => number)).toEqual(numbers);
+  };
+  await apply({ limit: 20 });
+  await apply({});
+
+  await apply({ id: 'builds' }, true);
+  await site.pass(5_000);
+  await expectVersions('jobs', [2, 1]);
+
+  await apply({ id: 'builds' });
+  await expectVersions('builds', [2, 1]);
+
+  await apply({ id: 'other', ignored: 'test', limit: 30 });
+  await expectVersions('other', [1]);
+});
 
 test('the new address gets only the alerts that the handler selects, and the old one can be left out', async () => {
   const { site, handlerIds, readdress } = await firing([3, true], post('first', { match: `"host" == 'a'` }));

@@ -7,6 +7,7 @@ import { parseDocument, stringify, type Document } from 'yaml';
 import type { ProjectFile } from '../../../member/api/project.ts';
 import type { SilenceView } from '../../../member/api/silences.ts';
 import { scriptWithDatabases, declaresDatabases } from '../../../member/base/rules/dbrp-statement.ts';
+import { isFormer } from '../../../member/base/rules/former-handler.ts';
 import { errorText } from '../../../member/base/errors/error-text.ts';
 import { valueWithoutSecrets } from '../../../member/base/secrets/find-secrets.ts';
 import { settingsFile, testEnding } from '../../../member/base/files/project-files.ts';
@@ -210,7 +211,7 @@ export async function exportProject(
   for (const { id, script } of definitions.templates) files.set(`templates/${id}.tick`, script);
   for (const task of definitions.tasks) await addTask(files, task, notes);
   // A lab doesn't fill in variables, so there `${NAME}` is still the one that its project has written.
-  for (const handler of definitions.handlers)
+  for (const handler of definitions.handlers.filter((one) => !isFormer(one)))
     addHandler(files, inbox === null ? withLiteralDollars(handler, notes) : handler);
   notes.push(...inboxNotes(source, inbox));
   for (const silence of source.silences ?? []) addSilence(files, silence, notes);

@@ -3,10 +3,12 @@ import type { LoadedDefinition } from '../../../member/api/loaded.ts';
 import type { IgnoredFile, Project } from '../../../member/api/project.ts';
 import { matchesAny } from '../../../member/base/cluster/placement.ts';
 import { settingsFile } from '../../../member/base/files/project-files.ts';
+import { isFormer } from '../../../member/base/rules/former-handler.ts';
 import type { DefinitionName } from '../../contract/connections.ts';
 import {
   definitionKey,
   flattenDefinitions,
+  isHandler,
   isTask,
   keyOfName,
   nameOfDefinition,
@@ -66,7 +68,13 @@ export function findExtras(
       const entry = entriesByKey.get(key);
       if (entry !== undefined && belongsOn(entry, member)) continue;
 
-      const extra = extras.get(key) ?? { ...name, held: [], ...decideSparing(name) };
+      // An original keeps a former handler for good.
+      const goesByItself = isHandler(had) && isFormer(had) && member.before.ignoresMembers !== true;
+      const sparing = goesByItself
+        ? { spared: 'it waits for the OKs of open alerts, and then goes' }
+        : decideSparing(name);
+
+      const extra = extras.get(key) ?? { ...name, held: [], ...sparing };
       extras.set(key, { ...extra, held: [...extra.held, { member: member.name, had }] });
     }
   }
