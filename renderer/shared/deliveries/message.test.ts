@@ -72,7 +72,8 @@ test('new deliveries come first, and those from before the inbox was emptied go'
 
 test.each([
   ['bigpanda', { description: 'hot', status: 'ok', host: 'web-1' }, true],
-  ['servicenow', { records: [{ description: 'hot', node: 'web-1', severity: '5' }] }, null],
+  ['servicenow', { records: [{ description: 'hot', node: 'web-1', severity: '0' }] }, true],
+  ['servicenow', { records: [{ description: 'hot', node: 'web-1', severity: '5' }] }, false],
   ['servicenow', { records: [{ description: 'hot', node: 'web-1', severity: '1' }] }, false],
   ['zenoss', { data: [{ summary: 'hot', device: 'web-1', severity: 'Clear' }] }, true],
   ['zenoss', { data: [{ summary: 'hot', device: 'web-1', severity: 0 }] }, true],

@@ -16,8 +16,7 @@ export type Message =
   | {
       readonly kind: 'incident';
       readonly title: string;
-      /** Null if the request neither raises nor clears the incident. */
-      readonly isOver: boolean | null;
+      readonly isOver: boolean;
       readonly fields: readonly (readonly [string, string])[];
     }
   | { readonly kind: 'event' };
@@ -65,8 +64,8 @@ function incidentOf({ kind }: InboxDelivery, json: Json): Message {
       ]);
     case 'servicenow': {
       const record = first(json['records']);
-      // OK and INFO are both sent as severity 5, so ServiceNow can't tell a recovery from a notice.
-      return incident(record['description'], record['severity'] === '5' ? null : false, [
+      // Only 0 closes an alert. InfluxData's Kapacitor sends 5 for a recovery, which leaves it open.
+      return incident(record['description'], record['severity'] === '0', [
         ['Node', record['node']],
         ['Severity', record['severity']],
         ['Same incident', record['message_key']],
@@ -109,7 +108,7 @@ function incidentOf({ kind }: InboxDelivery, json: Json): Message {
   }
 }
 
-function incident(title: unknown, isOver: boolean | null, fields: readonly (readonly [string, unknown])[]): Message {
+function incident(title: unknown, isOver: boolean, fields: readonly (readonly [string, unknown])[]): Message {
   const known = fields.flatMap(([name, value]): (readonly [string, string])[] =>
     typeof value === 'string' && value !== '' ? [[name, value]] : [],
   );

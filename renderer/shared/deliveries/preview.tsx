@@ -140,16 +140,14 @@ function Incident({
         <span className="min-w-0 flex-1">
           <span className="block text-md font-semibold break-words">{incident.title}</span>
           <span className="text-xs text-ink-2">
-            {incident.isOver === null ? 'Received' : incident.isOver ? 'Resolved' : 'Triggered'} at {hourMinute(at)}
+            {incident.isOver ? 'Resolved' : 'Triggered'} at {hourMinute(at)}
           </span>
         </span>
-        {incident.isOver !== null && (
-          <Chip tone={incident.isOver ? 'alive' : 'dead'}>{incident.isOver ? 'resolved' : 'triggered'}</Chip>
-        )}
+        <Chip tone={incident.isOver ? 'alive' : 'dead'}>{incident.isOver ? 'resolved' : 'triggered'}</Chip>
       </div>
       {incident.fields.length > 0 && <Fields rows={incident.fields} className="px-[18px] py-3.5" />}
       {/* These only picture the receiving app's buttons, so screen readers skip them. */}
-      {incident.isOver === false && (
+      {!incident.isOver && (
         <div aria-hidden="true" className="flex gap-2 px-[18px] pb-3.5 text-xs text-ink-3 select-none">
           <span className="rounded-sm px-2.5 py-1 shadow-line">Acknowledge</span>
           <span className="rounded-sm px-2.5 py-1 shadow-line">Resolve</span>
