@@ -12,7 +12,7 @@ const rule = { id: 'jobs', topics: ['ops'] };
 
 const ways = {
   'a PATCH of its ID': ({ each }) => each(updateTask('jobs', { id: 'builds' })),
-  Rename: ({ change }) => change({ ...rule, kind: 'rename', newName: 'builds' }),
+  Rename: ({ change }) => change({ ...rule, kind: 'rename', newName: 'builds' }, 'keep'),
   'a rename as apply does it': async ({ site, members, send, watching }) => {
     for (const member of members) {
       await send(createTask(watching('builds', 'a')), member);
@@ -44,16 +44,19 @@ const ways = {
 
 describe.for([
   [1, false, 'ops', '.stateChangesOnly()'],
+  [1, false, 'the script', '.stateChangesOnly()'],
+  [3, true, 'the script', '.stateChangesOnly()'],
   [3, false, 'ops', '.stateChangesOnly()'],
   [3, true, 'ops', '.stateChangesOnly()'],
   [3, true, 'ops', ''],
   [3, true, 'paging', '.stateChangesOnly()'],
 ])('%i members, shared: %s, the pager in %s, %j', ([count, isShared, pagerTopic, quiet]) => {
+  const sending = pagerTopic === 'the script' ? `.post('${pager.options.url}')` : ".topic('ops')";
   const watching = (id, host, limit = 50) => ({
     ...taskOf(first, { route: 'direct' }),
     id,
     script: `stream|from().measurement('job').where(lambda: "host" == '${host}')
-|alert().id('site').crit(lambda: "v" > ${limit})${quiet}.topic('ops')`,
+|alert().id('site').crit(lambda: "v" > ${limit})${quiet}${sending}`,
   });
 
   async function open({ isOkWaiting = true, handlers = [pager] } = {}) {
@@ -69,8 +72,8 @@ describe.for([
         .filter((one, at, all) => one !== all[at - 1])
         .join('');
 
-    for (const handler of handlers) await send(createHandler(pagerTopic, handler));
-    if (pagerTopic !== 'ops') await send(createHandler('ops', onward));
+    if (pagerTopic !== 'the script') for (const handler of handlers) await send(createHandler(pagerTopic, handler));
+    if (pagerTopic === 'paging') await send(createHandler('ops', onward));
     await each(createTask(watching('jobs', 'a')));
     await each(createTask(watching('other', 'b')));
     await site.pass(5_000);
@@ -146,6 +149,18 @@ describe.for([
     opened.site.fail('b');
     await opened.site.pass(5_000);
     expect(opened.told()).toBe('COC');
+  });
+
+  test("the renamed rule's next fault rings, while the other one's lasts", async () => {
+    const opened = await open({ isOkWaiting: false });
+    const { site, told } = opened;
+    await ways.Rename(opened);
+    await site.pass(10_000);
+    site.recover('a');
+    await site.pass(10_000);
+    site.fail('a');
+    await site.pass(5_000);
+    expect(told()).toBe('COC');
   });
 
   test('the OK is sent if the renamed rule finds no fault', async () => {

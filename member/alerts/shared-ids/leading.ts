@@ -80,12 +80,15 @@ function leadsOf(
 
   const due = waitingOksOf(state, event).filter((waiting) => isSameReceiver(waiting.spec, queue.spec));
   const isFirstPage = (before?.level ?? 'OK') === 'OK';
-  if (due.length === 0 || (isFirstPage && continuesOtherTask(state, page))) return [];
+  if (due.length === 0 || (isFirstPage && continuesOtherTask(state, queue, page))) return [];
   return due.map((waiting) => ({ ...waitedFacts(state, waiting), purpose: 'lead' }));
 }
 
-/** Whether the page goes on with another task's open alert, as after a rename. Both have then begun at the same time. */
-function continuesOtherTask(state: OwnershipState, page: Publication): boolean {
+/** Whether the page goes on with another task's open alert, as after a rename. */
+function continuesOtherTask(state: OwnershipState, { spec }: HandlerQueue, page: Publication): boolean {
+  if (state.options.scriptHeirsOf(page.event, spec).includes(page.task)) return true;
+
+  // In a topic, both alerts have begun at the same time.
   const topic = state.topics.get(page.topic);
   if (topic === undefined || page.durationNs === 0n) return false;
 

@@ -80,7 +80,8 @@ function review(context: StepContext<SilencesState>, waiting: WaitingOk): void {
   }
 
   const holder = worstHolder(state, feeds, publication.event, isOthers);
-  const isFree = holder === undefined && silenceOf(state, publication, state.wallMs) === undefined;
+  const hasHeir = state.options.scriptHeirsOf(publication.event, waiting.spec).length > 0;
+  const isFree = holder === undefined && !hasHeir && silenceOf(state, publication, state.wallMs) === undefined;
 
   if (noteAlone(state, waiting, isFree) >= reloadMs) {
     endWait(context, waiting);

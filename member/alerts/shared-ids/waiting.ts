@@ -124,5 +124,6 @@ function holdingTask(
 
   const counts = ({ origin }: SeenState, itsTopic: string): boolean =>
     origin !== null && isOtherRule(state, ok, itsTopic, origin) && !beginningLater.includes(sourceOf(origin));
-  return worstHolder(state, feeds, event, counts)?.seen.origin?.task;
+  const holder = worstHolder(state, feeds, event, counts)?.seen.origin?.task;
+  return holder ?? state.options.scriptHeirsOf(event, queue.spec).find((heir) => heir !== task);
 }

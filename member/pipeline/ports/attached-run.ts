@@ -84,8 +84,8 @@ export interface AttachedAlert extends NodeTopics {
   /** Equal for nodes that judge the same data by the same conditions, in whatever task. */
   readonly ruleHash: string;
   isCritical(): boolean;
-  /** When the last of its groups with an open alert counts as absent, unless more data arrives. 0 if none is open. */
-  readonly openUntilMs: () => Millis;
+  /** The groups for which it has last published WARNING or CRITICAL. */
+  openGroups(): readonly OpenGroup[];
   opinion(question: Question): Opinion;
   /** When the node can no longer end this group's alert, unless more data arrives. */
   absentMs(group: string): Millis;
@@ -109,6 +109,14 @@ export interface AttachedAlert extends NodeTopics {
   noteJoined(): void;
   /** Forgets the groups whose open alert has this ID. `clearNs` is the place of the clear in `topic`. */
   forget(topic: string, event: string, clearNs: bigint): void;
+}
+
+export interface OpenGroup {
+  readonly event: string;
+  readonly group: string;
+  readonly tags: Readonly<Record<string, string>>;
+  /** When the group counts as absent, unless more data arrives. */
+  readonly untilMs: Millis;
 }
 
 /** A `stats` node that feeds an alert, and reports its groups even when they have no more data. */

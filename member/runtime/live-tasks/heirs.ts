@@ -34,7 +34,10 @@ export class Heirs {
 
     const open = alerts
       .filter(({ topic }) => topic !== '')
-      .map(({ topic, node, ruleHash, openUntilMs }) => ({ topic, node, ruleHash, untilMs: openUntilMs() }))
+      .map((alert) => {
+        const untilMs = alert.openGroups().reduce((latestMs, group) => Math.max(latestMs, group.untilMs), 0);
+        return { topic: alert.topic, node: alert.node, ruleHash: alert.ruleHash, untilMs };
+      })
       .filter(isCurrent);
     if (open.length === 0) return;
 

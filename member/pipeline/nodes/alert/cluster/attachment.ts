@@ -1,4 +1,5 @@
 /** What the member can ask of a running alert node, and tell it. */
+import { levelRank } from '../../../../alerts/model/level.ts';
 import { never } from '../../../../base/time/deadline.ts';
 import type { AttachedAlert } from '../../../ports/attached-run.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';
@@ -24,12 +25,15 @@ export function attachmentOf(scope: AlertScope, { groups, events, globals, tagNa
     hasWindow: scope.traits.windowMs !== null,
     isCritical: () => [...states.values()].some(({ published }) => published.sent === critical),
     ruleHash: context.memory?.upstreamHash ?? '',
-    openUntilMs() {
-      let untilMs = 0;
-      for (const { published, data } of states.values())
-        if (published.sent !== 0) untilMs = Math.max(untilMs, data.absentMs);
-      return untilMs;
-    },
+    openGroups: () =>
+      [...states.values()]
+        .filter(({ published }) => published.sent > levelRank('INFO'))
+        .map(({ identity, group, data }) => ({
+          event: identity.id,
+          group: group.id,
+          tags: group.tags.toRecord(),
+          untilMs: data.absentMs,
+        })),
     opinion: (question) => opinionOf(scope, groups, question),
     absentMs: (group) => groups.find(group)?.data.absentMs ?? never,
     reportingGroups: (nowMs) => groups.reporting(nowMs),
