@@ -104,13 +104,19 @@ const nodes: Readonly<Record<string, TaskCase | string>> = {
     hosts: 1,
     line: ({ host, round, second, draw }) => `m,host=h${host} v=${50 + 10 * Math.sin(round / 0.8) + draw()} ${second}`,
   },
+  mode: {
+    script: `${windows}|mode('v')`,
+    // The original breaks a tie by an unstable sort (differences.md), so each window has one most frequent value.
+    line: ({ host, round, second, draw }) =>
+      `m,host=h${host} v=${round % 3 === 0 ? host % 7 : percent(draw)} ${second}`,
+  },
   holtWintersWithFit: {
     script: `${hosts}|window().period(20s).every(10s)|holtWintersWithFit('v', 5, 0, 2s)`,
     hosts: 2,
   },
 };
 
-const plainAggregates = 'count cumulativeSum difference distinct first last max mean median min mode spread stddev sum';
+const plainAggregates = 'count cumulativeSum difference distinct first last max mean median min spread stddev sum';
 const aggregates = [
   ...plainAggregates.split(' ').map((name) => `${name}('v')`),
   `bottom(3, 'v')`,
