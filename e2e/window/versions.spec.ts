@@ -34,6 +34,8 @@ async function firingRule(lab, name: string) {
   await lab.goTo('Data');
   await page.getByRole('button', { name: `New rule for ${name}` }).click();
   await page.getByLabel('When the').selectOption('point');
+  // The form proposes a comparison only once it has read the data, and not after a threshold has been typed.
+  await page.getByLabel('Is', { exact: true }).selectOption('above');
   await page.getByLabel('Critical at').fill('250');
   await page.getByLabel('Task name').fill(name);
   await page.getByLabel('Send to').selectOption('HTTP POST');

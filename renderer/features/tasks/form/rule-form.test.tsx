@@ -120,6 +120,13 @@ test('keeps the calculation and the grouping that are chosen before the data has
   expect(script()).not.toContain('window');
 });
 
+test('keeps the comparison that is chosen before the data has been read', async () => {
+  const readData = await newTaskWithLateData();
+  type('combobox', 'Is', '>=');
+  await readData();
+  expect(words()).toMatch(/usage_idle .* is at least/);
+});
+
 test('proposes a field even if a threshold is typed before the data has been read', async () => {
   const readData = await newTaskWithLateData();
   type('spinbutton', 'Critical at', '10');

@@ -78,10 +78,11 @@ function useProposal(
 }
 
 /** The parts of a proposal that the user has changed. */
-function choicesIn({ take, whole, only, each }: Rule, unchosen: Rule): Partial<Rule> {
+function choicesIn({ take, whole, only, each, limits }: Rule, unchosen: Rule): Partial<Rule> {
   return {
     ...(take !== unchosen.take && { take, whole }),
     ...(JSON.stringify(only) !== JSON.stringify(unchosen.only) && { only }),
+    ...(JSON.stringify(limits) !== JSON.stringify(unchosen.limits) && { limits }),
     ...(each.join() !== unchosen.each.join() && { each }),
   };
 }
