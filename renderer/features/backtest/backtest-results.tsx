@@ -124,7 +124,7 @@ const totals: readonly (readonly [string, (figures: Figures) => string])[] = [
   ['Pages', ({ pages }) => figure(pages)],
   ['Pages at night, 22:00–07:00', ({ nightPages }) => figure(nightPages)],
   ['Flapping IDs', ({ flappingIds }) => figure(flappingIds)],
-  ['Time in CRITICAL', ({ criticalMs }) => lengthText(criticalMs).replace(/(?<=[a-z]) .*/, '')],
+  ['Time in CRITICAL', ({ criticalMs }) => lengthText(criticalMs)],
 ];
 
 function Totals({

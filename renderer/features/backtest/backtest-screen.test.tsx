@@ -51,12 +51,13 @@ test('a CSV file runs as soon as it is chosen, and its incident has a date and a
   act(() => changeBacktest({ subject: 'hot', unsaved, against: null }));
   await lab.pass(500);
 
-  const text = 'time,sensor,degrees\n2019-03-02 12:00,7,41\n2019-03-02 12:00,8,19\n2019-03-02 12:01,7,20\n';
+  const text = 'time,sensor,degrees\n2019-03-02 12:00,7,41\n2019-03-02 12:00,8,19\n2019-03-02 13:39,7,20\n';
   const file = { name: 'rooms.csv', text: async () => text };
   fireEvent.change(screen.getByLabelText('CSV file to backtest'), { target: { files: [file] } });
   await lab.pass(500);
 
   expect(screen.getByRole('status', { name: 'Backtest result' }).textContent).toMatch(/^The script pages once/);
   expect(screen.getByRole('region', { name: 'Incident' }).textContent).toMatch(/sensor=7\d Mar 2019.*crit 30/);
+  expect(screen.getByText('Time in CRITICAL').nextSibling.textContent.trim()).toBe('1 h 39 min');
   expect(lab.host.asked.filter(({ name }) => name === 'backtest.sight')).toEqual([]);
 });
