@@ -17,6 +17,10 @@
  *
  * A new task's deadman starts with the groups of one that watches the same data, whether that is running, has just been
  * renamed, or is restored by an undo.
+ *
+ * A level is saved in the same transaction as its event, and the rest within ten seconds and when the task stops.
+ * Deleting or renaming the task forgets all of it. A restored duration or count is dropped after 15 days without a
+ * point.
  */
 import { never, type Millis } from '../../base/time/deadline.ts';
 import type { JsonValue } from '../../base/cores/store.ts';
