@@ -61,6 +61,11 @@ export class Heirs {
     return hash !== undefined && hash === this.#runningAs(heir)?.ruleHash;
   }
 
+  /** Whether this node runs here, and has other data or conditions than that one. */
+  runsBeside(other: NodeName, own: NodeName): boolean {
+    return this.#runningAs(other) !== undefined && !this.isSameRule(other, own);
+  }
+
   #runningAs({ task, topic, node }: NodeName): AttachedAlert | undefined {
     return this.#runs.get(task)?.run.alerts.find((one) => one.topic === topic && one.node === node);
   }

@@ -11,6 +11,7 @@ import { farNs } from '../../../../alerts/publishing/place.ts';
 import { ownOf } from '../../../../base/values/own-members.ts';
 import type { Group } from '../../../engine/groups.ts';
 import type { AlertPort } from '../../../environment.ts';
+import { sourceOf } from '../cluster/heads.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';
 import type { LevelRank } from '../definition/levels.ts';
 import { isOwnEvent } from '../definition/node-topics.ts';
@@ -71,6 +72,14 @@ export function adoptFromTopics(scope: AlertScope, state: AlertState): void {
   published.inheritFrom(event.origin?.task);
   if (isFromOthers(scope, topic, event.origin) && scope.topics.inlineTopic !== '')
     published.owe(scriptTopicsWithout(scope, state.identity.id, event));
+}
+
+/** Call this after `adoptFromTopics`. In a shared ID's last event, the level may be another rule's (rule D54). */
+export function findOwnLevel(scope: AlertScope, state: AlertState): void {
+  if (!scope.traits.hasReset) return;
+
+  const level = scope.context.environment.live?.topics.ownLevel(sourceOf(scope, state));
+  if (level !== undefined) state.published.setOwnLevel(levelRank(level));
 }
 
 /** The topics of the script's handlers in which this alert has another level. */
