@@ -38,7 +38,7 @@ it.each([
   ['a spreadsheet', 'time\thost\tidle\n1772445600\ta\t1.5\n1772445610\tb\t2'],
 ])('reads CSV from %s', (_source, text) => {
   expect(isCsv(text)).toBe(true);
-  expect(csvToLines(text, { measurement: 'cpu', tags: [] })).toEqual({ ok: true, value: lines });
+  expect(csvToLines(text, { measurement: 'cpu', tags: [], fields: ['v'] })).toEqual({ ok: true, value: lines });
 });
 
 it.each([
@@ -46,7 +46,7 @@ it.each([
   ['time,series,value\n1,a,2', 'm,series=a value=2'],
   ['name,time,Name,v\nm,1,a,2', 'm,Name=a v=2'],
 ])('keeps the tag in %j, although an export has such a column', (text, line) => {
-  expect(csvToLines(text, { measurement: 'm', tags: [] }).value).toBe(`${line} 1000000000\n`);
+  expect(csvToLines(text, { measurement: 'm', tags: [], fields: ['v'] }).value).toBe(`${line} 1000000000\n`);
 });
 
 it('does not take line protocol for CSV', () => {
@@ -54,7 +54,7 @@ it('does not take line protocol for CSV', () => {
 });
 
 it('names a time that it cannot read', () => {
-  expect(csvToLines('time,v\nnoon,1', { measurement: 'm', tags: [] }).error).toBe(
+  expect(csvToLines('time,v\nnoon,1', { measurement: 'm', tags: [], fields: ['v'] }).error).toBe(
     '"noon" is not a time such as 2026-03-02T10:01:20Z',
   );
 });
@@ -66,7 +66,7 @@ it.each([
   ['time,v\n1,"1,234"', 'the comma in "1,234" in the column "v" may mark decimals or thousands; remove it'],
   ['time,v,host\n1,5,a\n2,down,a', 'the CSV has no values: "down" in the column "v" is not a number'],
 ])('reads the numbers in %j, or says why not', (text, result) => {
-  const read = csvToLines(text, { measurement: 'm', tags: [] });
+  const read = csvToLines(text, { measurement: 'm', tags: [], fields: ['v'] });
   expect(read.value ?? read.error).toBe(result);
 });
 
@@ -75,6 +75,7 @@ it.each([
   "stream|from().measurement('room')|groupBy('sensor')",
   `stream|from().measurement('room').where(lambda: "sensor" == '07')`,
   "batch|query('SELECT max(degrees) FROM d.r.room').period(1m).every(1m).groupBy('sensor')",
+  `batch|query('''SELECT max(degrees) FROM d.r.room WHERE ("sensor" = '07') ''').period(1m).every(1m)`,
   "batch|query('SELECT max(degrees) FROM d.r.room GROUP BY sensor').period(1m).every(1m)",
 ])('a column of numbers in another letter case is a tag for %s', (script) => {
   const hints = csvHintsOf([definePipeline(script, {}).value]);
@@ -88,13 +89,73 @@ it.each([
   ['_time,_field,_value,_measurement,Host\n1,v,2,m,a', 'm,host=a v=2'],
   ['time,Host,host,v\n1,A,a,2', 'm,Host=A,host=a v=2'],
 ])('gives a script that groups by host its tag from %j', (text, line) => {
-  expect(csvToLines(text, { measurement: 'm', tags: ['host'] }).value).toBe(`${line} 1000000000\n`);
+  expect(csvToLines(text, { measurement: 'm', tags: ['host'], fields: ['v'] }).value).toBe(`${line} 1000000000\n`);
 });
 
 it.each([
-  ['numbered sensors', 'time,v,sensor\n1,41,7\n1,19,8', '1'],
+  ['one sensor', 'time,v,sensor\n1,41,7\n1,19,7', '1'],
+  ['a measured number', 'time,v,load\n1,41,0.5\n1,19,0.7\n2,20,0.9', '1'],
+  [
+    'a repeated hour with another count',
+    'time,v,users\n2026-10-25 02:00,41,5\n2026-10-25 02:30,42,6\n2026-10-25 02:00,19,7',
+    '2026-10-25 02:00',
+  ],
   ['a repeated hour', 'time,v\n2026-10-25 02:00,41\n2026-10-25 02:30,42\n2026-10-25 02:00,19', '2026-10-25 02:00'],
   ['two tables', 'time,a,b,v\n1,x,y,41\ntime,b,a,m.v\n1,y,x,19', '1'],
 ])('refuses rows that would overwrite each other: %s', (_case, text, time) => {
-  expect(csvToLines(text, { measurement: 'm', tags: [] }).error).toContain(`two rows have "v" at ${time} with`);
+  expect(csvToLines(text, { measurement: 'm', tags: [], fields: ['v'] }).error).toContain(
+    `two rows have "v" at ${time} with`,
+  );
+});
+
+const from = "stream|from().measurement('m')";
+const high = '|alert().crit(lambda: "v" > 90)';
+const pointsOf = (script, text) => {
+  const read = csvToLines(text, csvHintsOf([definePipeline(script, {}).value]));
+  return read.error ?? read.value.trim().replace(/ \d+$/gm, '').split('\n');
+};
+
+it.each([
+  `${from}.groupBy('host')${high}`,
+  `${from}.groupBy(*)${high}`,
+  `${from}|window().period(1m).every(1m)|max('v')`,
+  `${from}|derivative('v')`,
+  `${from}|changeDetect('v')`,
+  "batch|query('SELECT mean(v) FROM d.r.m').period(1m).every(1m).groupBy(*)",
+])('keeps the rows that an unread column of numbers tells apart, for %s', (script) => {
+  expect(pointsOf(script, 'name,time,host,v,port\nm,1,a,95,80\nm,1,b,10,80\nm,1,b,95,443')).toEqual([
+    'm,host=a,port=80 v=95',
+    'm,host=b,port=80 v=10',
+    'm,host=b,port=443 v=95',
+  ]);
+});
+
+it.each([
+  ['a repeated row', 'time,port,v\n1,80,5\n1,80,5', ['m port=80,v=5']],
+  ['one point in two rows', 'time,port,v\n1,80,\n1,,5', ['m port=80,v=5']],
+  ['equal values', 'time,port,v\n1,80,5\n1,443,5', ['m,port=80 v=5', 'm,port=443 v=5']],
+  ['local times', 'time,le,v\n2026-03-02 10:00,0.5,1\n2026-03-02 10:00,0.9,2', ['m,le=0.5 v=1', 'm,le=0.9 v=2']],
+  [
+    'other fields',
+    'time,bytes,up,core,v\n1,10,1,0,5\n1,20,1,1,5\n1,30,0,2,5\n2,40,1,0,6',
+    [
+      'm,core=0 bytes=10,up=1,v=5',
+      'm,core=1 bytes=20,up=1,v=5',
+      'm,core=2 bytes=30,up=0,v=5',
+      'm,core=0 bytes=40,up=1,v=6',
+    ],
+  ],
+  [
+    'two tags',
+    'time,rack,slot,v\n1,1,1,5\n1,1,2,6\n1,2,1,7',
+    ['m,rack=1,slot=1 v=5', 'm,rack=1,slot=2 v=6', 'm,rack=2,slot=1 v=7'],
+  ],
+  ['series that come and go', 'time,pid,v\n1,7,5\n1,8,6\n2,9,7', ['m,pid=7 v=5', 'm,pid=8 v=6', 'm,pid=9 v=7']],
+])('makes only the tags that the rows need: %s', (_case, text, points) => {
+  expect(pointsOf(from + high, text)).toEqual(points);
+});
+
+it('makes no tag of a column that the script reads as a number', () => {
+  const script = `${from}|where(lambda: "code" >= 500)${high}`;
+  expect(pointsOf(script, 'time,code,v\n1,200,5\n1,500,95')).toContain('two rows have "code" at 1');
 });

@@ -6,6 +6,7 @@ import { formatLine, type LineField } from '../../../member/influx/line-protocol
 import type { CsvHints } from './csv-hints.ts';
 import { layoutOf, ownColumns, withUsualCase, type Layout } from './csv-layout.ts';
 import { withPlainNumbers, type Row } from './csv-numbers.ts';
+import { numericTags } from './csv-series.ts';
 import { asRfc3339 } from './test-time.ts';
 
 type Tags = Readonly<Record<string, string>>;
@@ -49,9 +50,10 @@ export function csvToLines(text: string, hints: CsvHints): Result<string, string
     const plain = withPlainNumbers(header, written, separatorOf(text), isNamedTag);
     if (!plain.ok) return plain;
     const rows = plain.value;
-    const isTag = isNamedTag.map(
+    const isKnownTag = isNamedTag.map(
       (isNamed, index) => isNamed || rows.some((row) => valueOf('', row[index] ?? '')?.type === 'string'),
     );
+    const isTag = withNumericTags(layout, header, rows, isKnownTag, hints);
     cause ||= textCause(header, rows);
     for (const cell of rows.flatMap((row) => cellsOf(layout, header, row, types, isTag))) {
       const problem = addCell(points, cell, hints);
@@ -61,6 +63,28 @@ export function csvToLines(text: string, hints: CsvHints): Result<string, string
   if (points.size === 0) return err(`the CSV has no values${cause}`);
   const sorted = [...points.values()].sort((a, b) => Number(a.timeNs - b.timeNs));
   return ok(sorted.map((point) => `${formatLine(point, 1n)}\n`).join(''));
+}
+
+/** Adds the columns of numbers that tell rows apart. In the other layouts, only one column has values. */
+function withNumericTags(
+  layout: Layout,
+  header: Row,
+  rows: readonly Row[],
+  isTag: readonly boolean[],
+  { fields }: CsvHints,
+): readonly boolean[] {
+  if (layout === 'flux' || layout === 'series') return isTag;
+
+  const time = header.findIndex(isTime);
+  const indexesOf = (test: (column: string, index: number) => boolean): readonly number[] =>
+    header.flatMap((column, index) => (index !== time && test(column, index) ? index : []));
+  const series = indexesOf((column, index) => isTag[index] === true || ownColumns[layout].has(column));
+  const values = indexesOf((_, index) => !series.includes(index));
+  const isBare = (column: string): boolean => layout === 'influxql' || titled(column).field === column;
+  const unread = indexesOf((column, index) => values.includes(index) && isBare(column) && !fields.includes(column));
+
+  const found = numericTags(rows, { time, series, values, unread });
+  return isTag.map((isKnown, index) => isKnown || found.includes(index));
 }
 
 /** The script's tag `host` for a column `Host`, unless another column has exactly that name. */
@@ -87,10 +111,12 @@ function addCell(points: Map<string, Point>, cell: Cell, hints: CsvHints): strin
 
   const key = JSON.stringify([name, tags, String(timeNs)]);
   const point = points.get(key) ?? { name, tags: Object.fromEntries(tags), fields: [], timeNs };
-  if (point.fields.some((other) => other.name === field.name))
+  const earlier = point.fields.find((other) => other.name === field.name);
+  if (earlier?.value === field.value) return undefined;
+  if (earlier !== undefined)
     return (
       `two rows have "${field.name}" at ${time} with the same tags, so one would overwrite the other. ` +
-      'If a column of numbers tells them apart, group by it. If the clocks went back, export the times in UTC'
+      'If they are different series, add a column that names them. If the clocks went back, export the times in UTC'
     );
 
   point.fields.push(field);

@@ -1,8 +1,10 @@
 /** A CSV doesn't say which of its columns are tags, and may name no measurement. The scripts that read it do. */
 import { parseSelect } from '../../../member/influx/influxql/parse.ts';
+import { isSubquery, type Expression, type SelectStatement } from '../../../member/influx/influxql/tree.ts';
 import type { PipelineDefinition } from '../../../member/pipeline/definition.ts';
 import { lambdasOf, partsOf } from '../../../member/pipeline/graph/node-lambdas.ts';
 import type { PipelineNode } from '../../../member/pipeline/graph/node.ts';
+import { ChangeDetectNode } from '../../../member/pipeline/nodes/change-detect.ts';
 import { EvalNode } from '../../../member/pipeline/nodes/eval.ts';
 import { FromNode } from '../../../member/pipeline/nodes/from.ts';
 import { GroupByNode } from '../../../member/pipeline/nodes/group-by.ts';
@@ -14,13 +16,17 @@ export interface CsvHints {
   readonly measurement: string;
   /** These columns are tags, even if they hold numbers or have another letter case. */
   readonly tags: readonly string[];
+  /** These columns stay fields, even if they are all that tells two rows apart. */
+  readonly fields: readonly string[];
 }
 
 /** The first script gives the measurement. */
 export function csvHintsOf(definitions: readonly PipelineDefinition[]): CsvHints {
   const [definition] = definitions;
   const measurement = definition && (readBy({ definition, dbrps: [] })[0]?.name ?? definition.measurements[0]);
-  return { measurement: measurement ?? '', tags: [...new Set(definitions.flatMap(tagsReadBy))] };
+  const tags = [...new Set(definitions.flatMap(tagsReadBy))];
+  const read = new Set(definitions.flatMap(({ nodes }) => nodes.flatMap(namesReadBy)));
+  return { measurement: measurement ?? '', tags, fields: [...read.difference(new Set(tags))] };
 }
 
 function tagsReadBy({ nodes }: PipelineDefinition): readonly string[] {
@@ -36,15 +42,47 @@ function groupedBy(node: PipelineNode): readonly string[] {
   return dimensions.flatMap((dimension) => (dimension.type === 'string' ? [dimension.value] : []));
 }
 
-function groupedInQuery(node: PipelineNode): readonly string[] {
-  const select = node instanceof QueryNode ? parseSelect(node.query) : undefined;
-  if (select?.ok !== true) return [];
-  return select.value.dimensions.flatMap((dimension) => (dimension.kind === 'reference' ? [dimension.name] : []));
+function namesReadBy(node: PipelineNode): readonly string[] {
+  const parts = [
+    ...lambdasOf(node).flatMap((lambda) => partsOf(lambda)),
+    ...selectsOf(node).flatMap(({ fields, condition }) =>
+      [...fields.map(({ expression }) => expression), condition].flatMap((one) => queryPartsOf(one)),
+    ),
+  ];
+  const named = parts.flatMap((part) => (part.kind === 'reference' || part.kind === 'distinct' ? [part.name] : []));
+  if (node instanceof ChangeDetectNode) return node.fields;
+  return 'field' in node && typeof node.field === 'string' ? [node.field, ...named] : named;
 }
 
-/** As in `"sensor" == '7'`. */
+/** A query node's statement, and its subqueries. */
+function selectsOf(node: PipelineNode): readonly SelectStatement[] {
+  const withInner = (select: SelectStatement): readonly SelectStatement[] => [
+    select,
+    ...select.sources.filter(isSubquery).flatMap(withInner),
+  ];
+  const select = node instanceof QueryNode ? parseSelect(node.query) : undefined;
+  return select?.ok === true ? withInner(select.value) : [];
+}
+
+/** An expression and all its parts. */
+function queryPartsOf(whole: Expression | undefined): readonly Expression[] {
+  if (whole === undefined) return [];
+  if (whole.kind === 'binary') return [whole, ...queryPartsOf(whole.left), ...queryPartsOf(whole.right)];
+  if (whole.kind === 'call') return whole.args.flatMap(queryPartsOf);
+  return whole.kind === 'paren' || whole.kind === 'negated' ? queryPartsOf(whole.inner) : [whole];
+}
+
+function groupedInQuery(node: PipelineNode): readonly string[] {
+  const dimensions = selectsOf(node).flatMap((select) => select.dimensions);
+  return dimensions.flatMap((dimension) => (dimension.kind === 'reference' ? [dimension.name] : []));
+}
+
+/** As in `"sensor" == '7'`, in a lambda or after WHERE. */
 function comparedWithText(node: PipelineNode): readonly string[] {
-  const parts = lambdasOf(node).flatMap((lambda) => partsOf(lambda));
+  const parts = [
+    ...lambdasOf(node).flatMap((lambda) => partsOf(lambda)),
+    ...selectsOf(node).flatMap(({ condition }) => queryPartsOf(condition)),
+  ];
 
   return parts.flatMap((part) => {
     if (part.kind !== 'binary' || part.left.kind !== 'reference') return [];

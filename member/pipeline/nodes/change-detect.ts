@@ -17,7 +17,7 @@ import { restoredLastsMs } from '../engine/node-state.ts';
 const changeDetectDefinition: ObjectDefinition = nodeDefinition({ goType: '*pipeline.ChangeDetectNode' });
 
 /** `changeDetect`: emits a point if at least one of the named fields has changed since the last emitted point. */
-class ChangeDetectNode extends PipelineNode {
+export class ChangeDetectNode extends PipelineNode {
   readonly definition = changeDetectDefinition;
   readonly kind = 'changeDetect';
   readonly fields: readonly string[];

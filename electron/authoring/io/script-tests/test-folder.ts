@@ -353,8 +353,8 @@ class TestFiles {
     });
     if (!project.ok) return project;
     this.warnings.push(...project.value.warnings);
-    const { tags } = csvHintsOf(project.value.tasks.map(({ definition }) => definition));
-    const csvReader = (): CsvReader => ({ measurement: '', tags, nodes: [] });
+    const hints = csvHintsOf(project.value.tasks.map(({ definition }) => definition));
+    const csvReader = (): CsvReader => ({ ...hints, measurement: '', nodes: [] });
     const read = (names: readonly string[]) =>
       Promise.all(names.map((name) => this.data(join(dirname(file), name), csvReader)));
     const data = await read(test.data);
