@@ -77,6 +77,20 @@ describe.for([
     expect(told()).toBe('C');
   });
 
+  test.runIf(count === 1 && quiet !== '')('a firing rule without data holds the ID for 15 minutes', async () => {
+    const { site, each, told, step } = await open();
+    await each(createTask(banded('band')));
+    for (const host of ['b', 'a']) await step(() => site.fail(host));
+    const before = told();
+    site.mute('b');
+    site.recover('a');
+
+    for (let minute = 0; minute < 14; minute++) await site.pass(60_000);
+    expect(told()).toBe(before);
+    await site.pass(75_000);
+    expect(told()).toBe(`${before}O`);
+  });
+
   const renames = {
     'a PATCH of its ID': ({ each }) => each(updateTask('band', { id: 'renamed' })),
     'a copy beside it': async ({ each, step }) => {
