@@ -209,7 +209,7 @@ export function withRecheck(
  * between may have reached it, and is only named. So is one that is refused, because it is silenced or acknowledged.
  */
 export async function handOver(
-  { cluster, notes }: Pick<RuleRun, 'cluster' | 'notes'>,
+  { cluster, notes }: RuleRun,
   before: RuleAlerts,
   after: RuleAlerts,
   { topic, id: handler }: RuleHandler,

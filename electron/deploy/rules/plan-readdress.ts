@@ -15,57 +15,29 @@ import { fetchLastChanges } from '../server/last-changes.ts';
 import { failureCause } from '../server/read-failure.ts';
 import { orderedRequests } from '../write/requests.ts';
 import { fetchRuleAlerts, handOver, type RuleAlerts } from './alert-stages.ts';
-import { deleteStages, fetchHandlers, saveStages, type MemberHandler } from './handler-stages.ts';
+import { deleteStages, fetchHandlers, saveStages } from './handler-stages.ts';
 import { fewOf, type RuleChange, type RuleCluster, type RuleRun, type Stage } from './rule-run.ts';
 
 type Readdress = IntentOf<'readdress'>;
 
-type Addresses = Pick<Readdress, 'oldHandler' | 'newHandler'> & { readonly members: readonly string[] };
-
-interface FormerPlan {
-  /** The open alerts that the old address has got. */
-  readonly open: RuleAlerts;
-  /** What to save for their OKs. Null if the handler sends none, or has such a former handler already. */
-  readonly former: RuleHandler | null;
-  /** The handler's former selves with its new address, which would get each OK twice. */
-  readonly chosenAgain: readonly MemberHandler[];
-}
-
-export async function planFormer(cluster: RuleCluster, addresses: Addresses): Promise<Result<FormerPlan, RuleFailure>> {
-  const { oldHandler, newHandler, members } = addresses;
+export async function planReaddress(cluster: RuleCluster, intent: Readdress): Promise<Result<RuleChange, RuleFailure>> {
+  const { oldHandler, newHandler, members } = intent;
+  const [member = ''] = members;
   const inTopic = await fetchHandlers(cluster, [oldHandler.topic], members);
   if (!inTopic.ok) return inTopic;
 
-  const open = await fetchSent(cluster, addresses);
+  const open = await fetchSent(cluster, intent);
   const formers = inTopic.value.filter(({ handler }) => isFormer(handler));
   const takenIds = inTopic.value.map(({ handler }) => handler.id);
 
-  const former = asFormer(oldHandler, open.alerts, takenIds);
-  const isKept = formers.some(({ handler }) => isSameReceiver(handler, former) && handler.match === former?.match);
-
-  const isOwnFormer = ({ id }: RuleHandler): boolean => id.startsWith(oldHandler.id + formerSuffix);
-  const chosenAgain = formers.filter(({ handler }) => isOwnFormer(handler) && isSameAddress(handler, newHandler));
-  return ok({ open, former: isKept ? null : former, chosenAgain });
-}
-
-/** Gives a handler that has just got its new address those of the alerts that it selects. */
-export function giveOpenAlerts(
-  run: Pick<RuleRun, 'cluster' | 'notes'>,
-  handler: RuleHandler,
-  open: RuleAlerts,
-): Promise<void> {
-  const wanted = { ...open, alerts: open.alerts.filter((alert) => maySend(handler, alert)) };
-  return handOver(run, wanted, wanted, handler);
-}
-
-export async function planReaddress(cluster: RuleCluster, intent: Readdress): Promise<Result<RuleChange, RuleFailure>> {
-  const [member = ''] = intent.members;
-  const plan = await planFormer(cluster, intent);
-  if (!plan.ok) return plan;
-
-  const { open, former, chosenAgain } = plan.value;
   const stages = (choice: RuleChoice): readonly Stage[] => {
-    const kept = saveStages(former === null || choice.alerts !== 'end' ? [] : [{ member, handler: former }]);
+    const former = choice.alerts === 'end' ? asFormer(oldHandler, open.alerts, takenIds) : null;
+    const isKept = formers.some(({ handler }) => isSameReceiver(handler, former) && handler.match === former?.match);
+    const kept = saveStages(former === null || isKept ? [] : [{ member, handler: former }]);
+
+    // An address that is chosen again would otherwise get each OK twice.
+    const isOwnFormer = ({ id }: RuleHandler): boolean => id.startsWith(oldHandler.id + formerSuffix);
+    const chosenAgain = formers.filter(({ handler }) => isOwnFormer(handler) && isSameAddress(handler, newHandler));
     return [
       ...kept.stages.map((stage) => ({
         ...stage,
@@ -79,7 +51,7 @@ export async function planReaddress(cluster: RuleCluster, intent: Readdress): Pr
 }
 
 /** The open alerts that the old address has got. */
-async function fetchSent(cluster: RuleCluster, { oldHandler, newHandler, members }: Addresses): Promise<RuleAlerts> {
+async function fetchSent(cluster: RuleCluster, { oldHandler, newHandler, members }: Readdress): Promise<RuleAlerts> {
   const open = await fetchRuleAlerts(cluster, { tasks: 'all', topics: [oldHandler.topic] }, members);
   const movedHandlerOf = movedHandlerFinder([{ had: oldHandler, wanted: newHandler }]);
   const consequenceFor = consequenceFinder({ gone: [], running: [], movedHandlerOf });
@@ -138,7 +110,8 @@ function replaceStage(intent: Readdress, known: RuleAlerts, takeBack: (run: Rule
     }
     current.members.push({ member, result: 'done', text: 'Saved', ms: 0 });
 
-    await giveOpenAlerts(current, newHandler, before);
+    const wanted = { ...before, alerts: before.alerts.filter((alert) => maySend(newHandler, alert)) };
+    await handOver(current, wanted, wanted, newHandler);
 
     const knownKeys = new Set(known.alerts.map(firingKey));
     const opened = before.alerts.filter((alert) => !knownKeys.has(firingKey(alert))).map((alert) => alert.id);

@@ -39,6 +39,23 @@ test('leaves secrets that have only changed places', () => {
   expect(withPresentSecrets(old, rule(2, both(keys.other, keys.old))).value).toEqual(old);
 });
 
+test('gives each server its own present key, although the handlers have changed places', () => {
+  const to = (host, key) => places.header(key).replace('hooks', host);
+  const old = rule(1, to('a', keys.old) + to('b', keys.old));
+  const present = rule(2, to('b', keys.other) + to('a', keys.now));
+
+  expect(withPresentSecrets(old, present).value).toEqual(rule(1, to('a', keys.now) + to('b', keys.other)));
+});
+
+test('pairs several new keys for one server only if their nodes have kept their order', () => {
+  const node = (level, key) => `|alert().${level}(lambda: "v" > 1)${places.path(key)}`;
+  const old = rule(1, node('warn', keys.old) + node('info', keys.old));
+  const inOrder = node('warn', keys.now) + node('info', keys.other);
+
+  expect(withPresentSecrets(old, rule(2, inOrder)).value).toEqual(rule(1, inOrder));
+  expect(withPresentSecrets(old, rule(1, node('info', keys.other) + node('warn', keys.now))).error).toEqual(['line 5']);
+});
+
 test.for([
   ['has no such handler', ".log('/tmp/a')"],
   ['sends to another server', places.header(keys.now).replace('hooks.example', 'new.example')],

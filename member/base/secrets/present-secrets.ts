@@ -18,6 +18,7 @@ interface Texts<Var extends Variable> {
 }
 
 const mask = (): string => redacted;
+const hostPattern = /:\/\/[^\s'"\\/?#]*/g;
 
 /** The same version, with a mask in the place of each secret. */
 export function withMaskedSecrets<Var extends Variable>({ script, vars }: Texts<Var>): Texts<Var> {
@@ -43,6 +44,9 @@ export function withPresentSecrets<Var extends Variable>(
   const presentHosts = hostsIn(maskedPresent);
   const mayReplace = hostsIn(maskedOld).isSubsetOf(presentHosts);
 
+  // Several secrets in like places can be told apart only by their order.
+  const hasSameOrder = outlineOf(maskedOld.script) === outlineOf(maskedPresent.script);
+
   const { pieces, secrets } = splitAtSecrets(old.script);
   const inPresent = splitAtSecrets(present.script).secrets;
   const filled = secrets.map((secret) => {
@@ -50,8 +54,8 @@ export function withPresentSecrets<Var extends Variable>(
     const candidates = inPresent.filter(({ place }) => place === secret.place).map(({ text }) => text);
     if (candidates.includes(secret.text)) return secret.text;
 
-    const counterpart =
-      mayReplace && candidates.length === others.length ? candidates[others.indexOf(secret)] : undefined;
+    const isPaired = candidates.length === others.length && (others.length === 1 || hasSameOrder);
+    const counterpart = mayReplace && isPaired ? candidates[others.indexOf(secret)] : undefined;
     if (counterpart === undefined) lacking.push(`line ${secret.line}`);
     return counterpart ?? '';
   });
@@ -71,7 +75,12 @@ export function withPresentSecrets<Var extends Variable>(
 
 function hostsIn({ script, vars }: Texts<Variable>): ReadonlySet<string> {
   const text = `${script} ${JSON.stringify(vars)}`.replaceAll(redacted, '');
-  return new Set(text.match(/:\/\/[^\s'"\\/?#]*/g));
+  return new Set(text.match(hostPattern));
+}
+
+/** The script without its spaces and its numbers, except those in strings. */
+function outlineOf(script: string): string {
+  return script.replaceAll(/('[^']*')|[\s\d]/g, '$1');
 }
 
 /** A script's secrets, and the texts around them. A mask counts as a secret. */
@@ -92,10 +101,13 @@ function splitAtSecrets(script: string) {
 
   const pieces = (rest + marked.slice(end)).split(marker);
   let line = 1;
+  // A header belongs to the address before it.
+  let host = '';
   const secrets = texts.map((text, index) => {
     const before = pieces[index] ?? '';
     line += before.split('\n').length - 1;
-    return { text, line, place: placeAfter(before) };
+    host = before.match(hostPattern)?.at(-1) ?? host;
+    return { text, line, place: `${host} ${placeAfter(before)}` };
   });
   return { pieces, secrets };
 }
