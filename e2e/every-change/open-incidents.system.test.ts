@@ -1,5 +1,6 @@
 /** Changes during an incident, judged at the pager: a deadman's silent host, another address, and alerts that are given up. */
 import { expect, test } from 'vitest';
+import { createSilence } from '../../member/api/routes/alerts.ts';
 import { listVersions } from '../../member/api/routes/task-past.ts';
 import { createTask, deleteTask, replaceTask } from '../../member/api/routes/tasks.ts';
 import { createHandler, listHandlers } from '../../member/api/routes/topics.ts';
@@ -198,37 +199,40 @@ function applierOf(site) {
   };
 }
 
-test.for(shapes)('apply gives the new address the open alert, and both addresses its OK (%i, %s)', async (shape) => {
-  const { site, send } = await openEngine(...shape);
-  const apply = applierOf(site);
-  await apply({});
+test("apply leaves a former handler alone, although the project doesn't have it", async () => {
+  const { site, handlerIds, readdress } = await firing([1, false], ruleHandlerOf(first));
   site.fail('a');
   await site.pass(10_000);
+  await readdress('end');
 
-  // The second run must not prune the old address.
-  for (let run = 0; run < 2; run++) await apply({ url: 'http://pager/second' });
-  await site.pass(60_000);
-  expect([toldAt(site, 'first'), toldAt(site, 'second')]).toEqual([['CRITICAL job:a'], ['CRITICAL job:a']]);
-
-  site.recover('a');
-  await site.pass(30_000);
-  for (const name of ['first', 'second']) expect(toldAt(site, name)).toEqual(['CRITICAL job:a', 'OK job:a']);
-  expect((await send(listHandlers('ops'))).handlers).toHaveLength(1);
+  await applierOf(site)({ url: 'http://pager/second' });
+  expect((await handlerIds()).filter((id) => id.endsWith('.old'))).toHaveLength(1);
 });
 
-test('after a rollback, both addresses get the OK once', async () => {
-  const { site, send } = await openEngine(1, false);
-  const apply = applierOf(site);
-  await apply({});
+test('the old address gets the OK of a rule that is renamed afterwards', async () => {
+  const { site, change, readdress } = await firing([3, true], post('first'));
   site.fail('a');
   await site.pass(10_000);
+  await readdress('end');
+  await change({ ...rule, kind: 'rename', newName: 'builds' });
+  await site.pass(30_000);
 
-  await apply({ url: 'http://pager/second' }, true);
   site.recover('a');
-  await site.pass(60_000);
-  expect(toldAt(site, 'first')).toEqual(['CRITICAL job:a', 'CRITICAL job:a', 'OK job:a']);
-  expect(toldAt(site, 'second')).toEqual(['CRITICAL job:a', 'OK job:a']);
-  expect((await send(listHandlers('ops'))).handlers).toMatchObject([{ options: { url: first.url } }]);
+  await site.pass(20_000);
+  expect(toldAt(site, 'first')).toEqual(['CRITICAL job:a', 'OK job:a']);
+});
+
+test('the new address gets no page for a silenced alert', async () => {
+  const { site, send, readdress } = await firing([3, true], post('first'));
+  for (const host of ['a', 'b']) site.fail(host);
+  await site.pass(10_000);
+  await send(createSilence({ match: { id: 'job:a' }, for: '1h', reason: 'a move', author: 'admin' }));
+  await site.pass(2_000);
+
+  const { notes } = await readdress('end');
+  await site.pass(10_000);
+  expect(toldAt(site, 'second')).toEqual(['CRITICAL job:b']);
+  expect(notes.map(({ text }) => text).join()).toContain('job:a, which is silenced or acknowledged');
 });
 
 test.for(shapes)('versions follow a rename by apply, and come back with its rollback (%i, %s)', async (shape) => {

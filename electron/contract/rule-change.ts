@@ -114,6 +114,8 @@ const ruleAlert = z.object({
   since: z.string().optional(),
   task: z.string().optional(),
   tags: z.record(z.string(), z.string()).optional(),
+  /** True if it is silenced or acknowledged. */
+  isQuiet: z.boolean().optional(),
   /** The members that list it. */
   members,
   /** False on an original, where the same request would wipe the whole topic, and if it vanishes with its task. */

@@ -55,17 +55,20 @@ export async function fetchRuleAlerts(
   for (const { member, list } of lists) {
     if (!list.ok) unknown ??= { member, message: failureCause(list.error) };
 
-    for (const { topic, id, level, task, tags, since } of list.ok ? list.value.filter(isOfRule) : []) {
+    for (const alert of list.ok ? list.value.filter(isOfRule) : []) {
+      const { topic, id, level, task, tags, since } = alert;
+      const isQuiet = alert.silence !== undefined || alert.acknowledgement !== undefined;
       const key = firingKey({ topic, id });
       const { members = [], canClear = true } = alerts.get(key) ?? {};
       const found = { members: [...members, member], canClear: canClear && task !== undefined };
-      alerts.set(key, { topic, id, level, task, tags, since, ...found });
+      alerts.set(key, { topic, id, level, task, tags, since, ...found, ...(isQuiet && { isQuiet }) });
     }
   }
   return { alerts: [...alerts.values()], unknown };
 }
 
-type ListedAlert = OpenAlert & Pick<RuleAlert, 'level' | 'since'>;
+type ListedAlert = OpenAlert &
+  Pick<RuleAlert, 'level' | 'since'> & { readonly silence?: unknown; readonly acknowledgement?: unknown };
 
 /** An original has no list of what is firing. */
 async function fetchOpen(api: ApiClient, topics: readonly string[]): Promise<ApiResult<readonly ListedAlert[]>> {
@@ -206,7 +209,8 @@ export function withRecheck(
 
 /**
  * Gives a new destination the alerts that were open before and after its handler was saved. One that has opened in
- * between may have reached it, and is only named. So is one that is refused, because it is silenced or acknowledged.
+ * between may have reached it, and is only named. So is one that is silenced or acknowledged, because *Send again*
+ * would page for it.
  */
 export async function handOver(
   { cluster, notes }: RuleRun,
@@ -217,7 +221,9 @@ export async function handOver(
   const earlierKeys = new Set(before.alerts.map(firingKey));
   const isMissed = (alert: RuleAlert): boolean => before.unknown !== null || earlierKeys.has(firingKey(alert));
 
-  const open = after.alerts.filter((alert) => alert.canClear && alert.topic === topic);
+  const inTopic = after.alerts.filter((alert) => alert.canClear && alert.topic === topic);
+  const quiet = inTopic.filter(({ isQuiet }) => isQuiet === true).map(({ id }) => id);
+  const open = inTopic.filter(({ isQuiet }) => isQuiet !== true);
   const sendable = open.filter(isMissed);
   const doubtful = open.filter((alert) => !isMissed(alert)).map(({ id }) => id);
   const causes = new Set<string>();
@@ -242,6 +248,12 @@ export async function handOver(
   else if (sendable.length > 0)
     notes.push({
       text: `The new destination gets ${sendable.length} open ${sendable.length === 1 ? 'alert' : 'alerts'}.`,
+      isBad: false,
+    });
+
+  if (quiet.length > 0)
+    notes.push({
+      text: `The new destination has not got ${fewOf(quiet)}, which ${quiet.length === 1 ? 'is' : 'are'} silenced or acknowledged. ${remedy}`,
       isBad: false,
     });
 

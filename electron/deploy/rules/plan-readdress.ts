@@ -85,7 +85,7 @@ function asFormer(handler: RuleHandler, alerts: readonly RuleAlert[], takenIds: 
   // With `until-ok`, a handler gets OKs that its match doesn't select.
   const tasks = new Set(alerts.map(({ task = '' }) => task));
   const ofTasks = tasks.has('') || tasks.size === 0 ? 'TRUE' : Array.from(tasks, matchFor).join(' OR ');
-  const selected = isUntilOk || handler.match === '' ? ofTasks : handler.match;
+  const selected = isUntilOk && handler.match !== '' ? ofTasks : handler.match || 'TRUE';
   const match = (/\bOR\b/.test(selected) ? `(${selected})` : selected) + onlyRecoveries;
   return { ...handler, id: freeName(handler.id + formerSuffix, takenIds), match };
 }

@@ -2,6 +2,7 @@
  * Looks at the waiting OKs on a timer (rule D54). A holder can vanish without an event, for example with its task, and an
  * incident that nothing can end would swallow later pages.
  */
+import { isFormer } from '../../base/rules/former-handler.ts';
 import { never } from '../../base/time/deadline.ts';
 import {
   armReview,
@@ -116,7 +117,7 @@ function restate(context: StepContext<SilencesState>, waiting: WaitingOk, { topi
   const { state } = context;
   forgetWaiting(context, waiting);
   beginWait(context, { ...waiting, isRestated: true });
-  if (seen.origin === null || seen.level === waiting.previousLevel) return;
+  if (seen.origin === null || seen.level === waiting.previousLevel || isFormer(waiting.spec)) return;
 
   const { task, node, name, group, tags } = seen.origin;
   const alert = { topic: topic.id, event: waiting.publication.event, task, node, name, group, tags, recoverable: true };

@@ -13,9 +13,9 @@
  * A rule *holds* an ID if it has published WARNING or CRITICAL for it, the handler's `match` selects that, and the rule
  * still runs, finds the fault and isn't silenced. Handlers with the same kind and options are one receiver.
  *
- * A clear doesn't wait, and neither do the topic's other handlers, which may belong to that rule alone. Chats, mail,
- * Alerta and handlers with templates usually get the OK at once, because they keep the rules apart. The wait ends in
- * one of four ways:
+ * A clear waits only for another task in another topic, which the clear doesn't reach and which wouldn't page again. The
+ * topic's other handlers don't wait, because they may belong to that rule alone. Chats, mail, Alerta and handlers with
+ * templates usually get the OK at once, because they keep the rules apart. The wait ends in one of four ways:
  *
  * - With the last holder's OK, this one is sent too. The receiver may keep the rules apart, or refuse one of the OKs.
  * - When a rule's level rises to WARNING or CRITICAL, it goes right before that page. A pager rings only for a new
@@ -57,7 +57,7 @@ export function waitForHolder(context: StepContext<OwnershipState>, queue: Handl
   if (level !== 'OK' || task === '' || prepared.effect.kind !== 'send') return undefined;
 
   const feeds = feedsOf(state, spec, event);
-  const holder = isCleared ? undefined : holdingTask(state, queue, feeds, due);
+  const holder = isCleared ? holderElsewhere(state, feeds, publication) : holdingTask(state, queue, feeds, due);
   if (holder !== undefined && !endsWholeId(spec, publication)) return undefined;
 
   // Sent now, the others' OKs would queue up behind a page in the backlog, and be outdated. So they lead that page.
@@ -99,6 +99,12 @@ function endEarlierWaits(
     // The receiver may keep the rules apart, or refuse one of the OKs.
     if (isOtherRules && !ok.isCleared) sendWaited(context, earlier);
   }
+}
+
+function holderElsewhere(state: OwnershipState, feeds: readonly Feed[], clear: Publication): string | undefined {
+  const counts = ({ origin }: SeenState, topic: string): boolean =>
+    topic !== clear.topic && origin?.via !== clear.topic && origin?.task !== clear.task;
+  return worstHolder(state, feeds, clear.event, counts)?.seen.origin?.task;
 }
 
 /** In a backlog, what counts is which rules had the ID open at the OK's time. */
