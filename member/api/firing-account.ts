@@ -6,6 +6,14 @@ export function firingKey({ topic, id }: Pick<FiringAlert, 'topic' | 'id'>): str
   return `${topic}\n${id}`;
 }
 
+/** The list has an ID once for each topic. This is the same alert as each other task with that ID has raised it. */
+export function ofOtherTasks<Alert extends Pick<FiringAlert, 'topic' | 'other-tasks'>>(alert: Alert): readonly Alert[] {
+  return (alert['other-tasks'] ?? []).map((other) => ({ ...alert, ...other }));
+}
+
+/** What a change can't settle, because a clear would end the other rule's alert too. */
+export const sharedIdAdvice = 'If a receiver gets only this rule’s alerts, end them there.';
+
 export const severity = { INFO: 1, WARNING: 2, CRITICAL: 3 } as const;
 
 export type FiringLevel = FiringAlert['level'];

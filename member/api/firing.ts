@@ -2,16 +2,21 @@
 import { z } from 'zod';
 import { obstacles } from '../base/alerts/history-words.ts';
 
+const level = z.enum(['INFO', 'WARNING', 'CRITICAL']);
+const otherTask = z.object({ task: z.string(), level, message: z.string() });
+
 const firingAlert = z.object({
   topic: z.string(),
   id: z.string(),
-  level: z.enum(['INFO', 'WARNING', 'CRITICAL']),
+  level,
   message: z.string(),
   /** When the alert left OK, by the time of its data. */
   since: z.string(),
   /** Both are missing if an earlier version raised the alert. */
   task: z.string().optional(),
   tags: z.record(z.string(), z.string()).optional(),
+  /** The other running tasks that have this ID open in the topic. */
+  'other-tasks': z.array(otherTask).optional(),
   /** True if each member keeps this alert for itself, as with an inline handler. */
   local: z.boolean().optional(),
   stale: z.boolean().optional(),

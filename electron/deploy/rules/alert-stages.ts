@@ -1,6 +1,7 @@
 /** Reads a rule's open alerts, clears those that the user has chosen, and hands the others to a new destination. */
 import type { ApiClient, ApiResult } from '../../../member/api/client.ts';
-import { firingKey } from '../../../member/api/firing-account.ts';
+import { firingKey, ofOtherTasks } from '../../../member/api/firing-account.ts';
+import type { FiringAlert } from '../../../member/api/firing.ts';
 import { slashCause } from '../../../member/api/odd-entries.ts';
 import { listFiring, sendAgain } from '../../../member/api/routes/alerts.ts';
 import { clearEvent } from '../../../member/api/routes/topics.ts';
@@ -55,20 +56,31 @@ export async function fetchRuleAlerts(
   for (const { member, list } of lists) {
     if (!list.ok) unknown ??= { member, message: failureCause(list.error) };
 
-    for (const alert of list.ok ? list.value.filter(isOfRule) : []) {
-      const { topic, id, level, task, tags, since } = alert;
-      const isQuiet = alert.silence !== undefined || alert.acknowledgement !== undefined;
-      const key = firingKey({ topic, id });
+    for (const listed of list.ok ? list.value : []) {
+      const alert = [listed, ...ofOtherTasks(listed)].find(isOfRule);
+      if (alert === undefined) continue;
+
+      const key = firingKey(alert);
       const { members = [], canClear = true } = alerts.get(key) ?? {};
-      const found = { members: [...members, member], canClear: canClear && task !== undefined };
-      alerts.set(key, { topic, id, level, task, tags, since, ...found, ...(isQuiet && { isQuiet }) });
+      const found = ruleAlertOf(alert, listed.task);
+      alerts.set(key, { ...found, members: [...members, member], canClear: canClear && found.canClear });
     }
   }
   return { alerts: [...alerts.values()], unknown };
 }
 
 type ListedAlert = OpenAlert &
-  Pick<RuleAlert, 'level' | 'since'> & { readonly silence?: unknown; readonly acknowledgement?: unknown };
+  Pick<RuleAlert, 'level' | 'since'> &
+  Pick<FiringAlert, 'silence' | 'acknowledgement' | 'other-tasks'>;
+
+function ruleAlertOf(alert: ListedAlert, listedTask: string | undefined): Omit<RuleAlert, 'members'> {
+  const { topic, id, level, task, tags, since } = alert;
+  const facts = { topic, id, level, task, tags, since };
+  if (task !== listedTask) return { ...facts, sharedWith: listedTask, canClear: false };
+
+  const isQuiet = alert.silence !== undefined || alert.acknowledgement !== undefined;
+  return { ...facts, ...(isQuiet && { isQuiet }), canClear: task !== undefined };
+}
 
 /** An original has no list of what is firing. */
 async function fetchOpen(api: ApiClient, topics: readonly string[]): Promise<ApiResult<readonly ListedAlert[]>> {

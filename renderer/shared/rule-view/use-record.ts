@@ -1,5 +1,6 @@
 /** Reads what the members have recorded about one rule. */
 import { useMemo } from 'react';
+import { ofOtherTasks } from '../../../member/api/firing-account.ts';
 import { getHistory } from '../../../member/api/routes/alerts.ts';
 import { useFiring } from '../alerts/use-firing.ts';
 import type { ListedTask } from '../api/tasks.ts';
@@ -22,7 +23,7 @@ export function useRecord(task: RecordedTask | undefined, isDisabled: boolean): 
     const { topics, hasHandlers, outline } = factsOf(task);
     const mayBeOfTask = (alert: Pick<NamedChange, 'task' | 'topic'>): boolean =>
       alert.task === undefined ? topics.includes(alert.topic) : alert.task === task.id;
-    const open = alerts.filter(mayBeOfTask);
+    const open = alerts.flatMap((alert) => [alert, ...ofOtherTasks(alert)].find(mayBeOfTask) ?? []);
 
     // A member keeps no level for an alert that has neither a topic nor a handler.
     const isUnrecorded = outline.known !== 'nothing' && topics.length === 0 && !hasHandlers;

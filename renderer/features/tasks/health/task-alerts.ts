@@ -1,6 +1,6 @@
 /** Finds out which open alerts belong to which task. This module has no side effects. */
 import { mayHaveRaised } from '../../../../member/health/routes/consequences.ts';
-import type { Firing } from '../../../../member/api/firing-account.ts';
+import { ofOtherTasks, type Firing } from '../../../../member/api/firing-account.ts';
 import { grouped } from '../../../../member/base/values/grouped.ts';
 import { factsOf } from '../../../shared/tasks/task-facts.ts';
 import type { TaskRow } from '../task-rows.ts';
@@ -10,7 +10,7 @@ type AlertsOfTask = (task: string) => Pick<HealthRow, 'firing' | 'mayBeFiring'>;
 
 /** For members that name each alert's task. `alerts` is null until they have been read. */
 export function namedAlerts(alerts: readonly Firing[] | null): AlertsOfTask {
-  const byTask = alerts && grouped(alerts, ({ task }) => task);
+  const byTask = alerts && grouped([...alerts, ...alerts.flatMap(ofOtherTasks)], ({ task }) => task);
   if (byTask === null) return () => ({ firing: null, mayBeFiring: false });
 
   return (task) => ({ firing: byTask.get(task) ?? [], mayBeFiring: false });
