@@ -14,7 +14,8 @@ test('the running Node knows every flag', () => {
 });
 
 test.each([
-  [30e6, 0],
+  [12e6, 400],
+  [30e6, 160],
   [38e6, 100],
   [64e6, 150],
   [96e6, 100],

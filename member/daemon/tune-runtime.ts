@@ -21,6 +21,7 @@ export const runtimeFlags = [
 const mediumHeapBytes = 32e6;
 const largeHeapBytes = 64e6;
 const garbageBytes = 96e6;
+const bufferBytes = 48e6;
 
 /** How far the heap may grow beyond its live size before V8 collects garbage. */
 export function growthFlag(liveBytes: number): string {
@@ -28,10 +29,8 @@ export function growthFlag(liveBytes: number): string {
 }
 
 function growthPercent(liveBytes: number): number {
-  // 0 lets V8 choose up to four times the live size, which is cheap for a small heap.
-  if (liveBytes < mediumHeapBytes) return 0;
-
-  // V8 may also choose only 8 MB. The buffers of a fleet's writes fill that, and start a collection, five times a second.
+  // V8 itself may choose only 8 MB. The buffers of writes fill that, and start a full collection, several times a second.
+  if (liveBytes < mediumHeapBytes) return Math.round((100 * bufferBytes) / liveBytes);
   if (liveBytes < largeHeapBytes) return 100;
 
   // A large heap may grow by `garbageBytes`, or by a third if that is more.
