@@ -49,7 +49,7 @@ function isLabel(crowded: readonly (readonly Row[])[], column: number, time: num
   return crowded.every((rows) => rows.every(isNumbered) || isSteady(rows));
 }
 
-const isLocal = (time: string): boolean => /:\d\d(\.\d+)?$/.test(time) && !/:.*[-+]\d\d:\d\d$/.test(time);
+const isLocal = (time: string): boolean => /:\d\d(\.\d+)?$/.test(time) && !/^[^:]*:.*[-+]\d\d:\d\d$/.test(time);
 
 /** Whether two rows with the same `keys` differ in a value that both have. */
 function collide(rows: readonly Row[], keys: readonly number[], values: readonly number[]): boolean {
