@@ -150,9 +150,20 @@ it.each([
     'time,rack,slot,v\n1,1,1,5\n1,1,2,6\n1,2,1,7',
     ['m,rack=1,slot=1 v=5', 'm,rack=1,slot=2 v=6', 'm,rack=2,slot=1 v=7'],
   ],
-  ['series that come and go', 'time,pid,v\n1,7,5\n1,8,6\n2,9,7', ['m,pid=7 v=5', 'm,pid=8 v=6', 'm,pid=9 v=7']],
+  [
+    'series that come and go',
+    'time,pid,v\n1,7,5\n1,8,6\n2,7,5\n2,8,6\n3,9,7\n4,9,7',
+    ['m,pid=7 v=5', 'm,pid=8 v=6', 'm,pid=7 v=5', 'm,pid=8 v=6', 'm,pid=9 v=7', 'm,pid=9 v=7'],
+  ],
 ])('makes only the tags that the rows need: %s', (_case, text, points) => {
   expect(pointsOf(from + high, text)).toEqual(points);
+});
+
+it.each([
+  ['a measured count', high, 'time,bytes,v\n1,100,95\n1,200,95\n2,1,95\n3,2,5'],
+  ["a message's field", `${high}.message('{{ index .Fields "bytes" }}')`, 'time,bytes,v\n1,100,95\n1,200,95'],
+])('makes no tag of %s', (_case, rule, text) => {
+  expect(pointsOf(from + rule, text)).toContain('two rows have "bytes" at 1');
 });
 
 it('makes no tag of a column that the script reads as a number', () => {

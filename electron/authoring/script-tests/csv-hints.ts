@@ -4,6 +4,7 @@ import { isSubquery, type Expression, type SelectStatement } from '../../../memb
 import type { PipelineDefinition } from '../../../member/pipeline/definition.ts';
 import { lambdasOf, partsOf } from '../../../member/pipeline/graph/node-lambdas.ts';
 import type { PipelineNode } from '../../../member/pipeline/graph/node.ts';
+import { AlertNode } from '../../../member/pipeline/nodes/alert/alert.ts';
 import { ChangeDetectNode } from '../../../member/pipeline/nodes/change-detect.ts';
 import { EvalNode } from '../../../member/pipeline/nodes/eval.ts';
 import { FromNode } from '../../../member/pipeline/nodes/from.ts';
@@ -51,7 +52,13 @@ function namesReadBy(node: PipelineNode): readonly string[] {
   ];
   const named = parts.flatMap((part) => (part.kind === 'reference' || part.kind === 'distinct' ? [part.name] : []));
   if (node instanceof ChangeDetectNode) return node.fields;
+  if (node instanceof AlertNode) return [...named, ...[node.messageId, node.message, node.details].flatMap(fieldsIn)];
   return 'field' in node && typeof node.field === 'string' ? [node.field, ...named] : named;
+}
+
+/** As in `index .Fields "used"` and `.Fields.used`. */
+function fieldsIn(template: string): readonly string[] {
+  return Array.from(template.matchAll(/\.Fields(?: +"|\.)([^"\s|)}]+)/g), ([, name = '']) => name);
 }
 
 /** A query node's statement, and its subqueries. */

@@ -37,8 +37,9 @@ export function numericTags(rows: readonly Row[], columns: Columns): readonly nu
 }
 
 /**
- * A label has no more values than there are rows at one time, unless series come and go, as with `pid`. Local times may
- * repeat because the clocks went back, and any measured number would then tell the rows apart.
+ * A label has no more values than there are rows at one time, unless series come and go, as with `pid`. Its values then
+ * recur, which those of a measured count seldom do. Local times may repeat because the clocks went back, and any
+ * measured number would then tell the rows apart.
  */
 function isLabel(crowded: readonly (readonly Row[])[], column: number, time: number): boolean {
   const isSteady = (rows: readonly Row[]): boolean => {
@@ -46,7 +47,8 @@ function isLabel(crowded: readonly (readonly Row[])[], column: number, time: num
     return groupsOf(rows, [time]).some(({ length }) => length >= count);
   };
   const isNumbered = (row: Row): boolean => /^\d*$/.test(row[column] ?? '') && !isLocal(row[time] ?? '');
-  return crowded.every((rows) => rows.every(isNumbered) || isSteady(rows));
+  const recurs = (rows: readonly Row[]): boolean => 2 * countOf(rows, column) <= rows.length;
+  return crowded.every((rows) => (rows.every(isNumbered) && recurs(rows)) || isSteady(rows));
 }
 
 const isLocal = (time: string): boolean => /:\d\d(\.\d+)?$/.test(time) && !/^[^:]*:.*[-+]\d\d:\d\d$/.test(time);
