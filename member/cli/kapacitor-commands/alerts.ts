@@ -55,6 +55,7 @@ export const clear: Command = {
   text: 'Sets alerts to OK, for example those of a retired host.',
   more: [
     'Handlers that have sent an alert send its OK. If the fault goes on, a running task raises the alert again.',
+    'A deadman forgets the host until it sends data again.',
     'If one of the alerts is not firing, nothing is changed. An alert of a handler in a script is cleared on every member.',
   ],
   options: clearOptions,

@@ -216,7 +216,8 @@ function ClearDialog({ alerts, member, onClear, onClose }: ClearDialogProps): Re
       confirm={{ children: 'Set to OK', onClick: onClear }}
     >
       <p className="px-[22px] pb-[18px] text-ink-2">
-        {told} If the fault goes on, a running task raises the alert again.
+        {told} If the fault goes on, a running task raises the alert again. A deadman forgets the host until it sends
+        data again.
       </p>
     </Dialog>
   );
