@@ -4,6 +4,7 @@ import type { Question } from '../../../../alerts/publishing/opinions.ts';
 import type { LiveTask } from '../../../ports/live-task.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';
 import { isOwnEvent, nodeIn } from '../definition/node-topics.ts';
+import { otherRaisers } from '../groups/other-nodes.ts';
 import type { AlertState } from '../state/alert-state.ts';
 
 /** The scope of a node that runs on a member, and not in a replay or a preview. */
@@ -15,8 +16,16 @@ export interface LiveScope extends AlertScope {
 export function headOf(scope: LiveScope, state: AlertState): SeenState | undefined {
   const { topic, scriptTopic } = scope.topics;
   const named = headIn(scope, topic, state);
+  if (named !== undefined && isLeftToOtherNode(scope, state, named)) return undefined;
+
   const other = scriptTopic === topic ? undefined : headIn(scope, scriptTopic, state);
   return named !== undefined && other !== undefined && other.placeNs > named.placeNs ? other : named;
+}
+
+/** The head may be the alert of a node that had this number before an edit. A healthy group's OK would end it (rule D54). */
+function isLeftToOtherNode(scope: LiveScope, state: AlertState, head: SeenState): boolean {
+  const isHealthy = !state.isOpen && state.data.computed === 0;
+  return isHealthy && head.level !== 'OK' && otherRaisers(scope, state.identity.id, state.group.id).length > 0;
 }
 
 function headIn(scope: LiveScope, topic: string, { identity, group, level }: AlertState): SeenState | undefined {

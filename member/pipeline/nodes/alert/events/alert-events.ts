@@ -4,6 +4,7 @@ import type { InhibitingAlert, Level, Publication } from '../../../../alerts/mod
 import type { HeldJudgement } from '../../../ports/attached-run.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';
 import { allTopicsOf, nodeIn } from '../definition/node-topics.ts';
+import { formerNumbers } from '../groups/other-nodes.ts';
 import type { AlertState } from '../state/alert-state.ts';
 import type { Evaluation } from '../state/evaluation.ts';
 import type { EventMark } from './event-marks.ts';
@@ -136,6 +137,13 @@ export class AlertEvents {
     for (const topic of receivingTopics.slice(0, -1)) this.#send(publication, topic);
     if (isNews) context.memory?.saveNow(group.number);
     for (const topic of receivingTopics.slice(-1)) this.#send(publication, topic);
+    if (publication.level === 'OK') this.#closeFormerRecords(state, publication);
+  }
+
+  /** An edit may have renumbered the node since it has raised the alert. Nobody is told a second time. */
+  #closeFormerRecords(state: AlertState, ok: Publication): void {
+    const { topic } = this.#scope.topics;
+    for (const node of formerNumbers(this.#scope, state)) this.#send({ ...ok, topic, node, isStateOnly: true }, topic);
   }
 
   #saveRepeat(group: number, { placeNs, timeNs }: Publication): void {
