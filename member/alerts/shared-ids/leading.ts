@@ -80,8 +80,12 @@ function leadsOf(
 
   const due = waitingOksOf(state, event).filter((waiting) => isSameReceiver(waiting.spec, queue.spec));
   const isFirstPage = (before?.level ?? 'OK') === 'OK';
-  if (due.length === 0 || (isFirstPage && continuesOtherTask(state, queue, page))) return [];
-  return due.map((waiting) => ({ ...waitedFacts(state, waiting), purpose: 'lead' }));
+  if (due.length === 0) return [];
+
+  // An edited task is its own heir, and its own earlier OK still belongs before its page.
+  const isContinued = isFirstPage && continuesOtherTask(state, queue, page);
+  const leading = isContinued ? due.filter(({ publication }) => publication.task === page.task) : due;
+  return leading.map((waiting) => ({ ...waitedFacts(state, waiting), purpose: 'lead' }));
 }
 
 /** Whether the page goes on with another task's open alert, as after a rename. */

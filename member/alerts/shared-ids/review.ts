@@ -81,7 +81,9 @@ function review(context: StepContext<SilencesState>, waiting: WaitingOk): void {
   }
 
   const holder = worstHolder(state, feeds, publication.event, isOthers);
-  const hasHeir = state.options.scriptHeirsOf(publication.event, waiting.spec).length > 0;
+  const hasHeir = state.options
+    .scriptHeirsOf(publication.event, waiting.spec)
+    .some((heir) => heir !== publication.task);
   const isFree = holder === undefined && !hasHeir && silenceOf(state, publication, state.wallMs) === undefined;
 
   if (noteAlone(state, waiting, isFree) >= reloadMs) {
