@@ -297,3 +297,18 @@ test.for(shapes)('the waiting alerts that the user has given up are never sent (
   await site.pass(180_000);
   expect(site.pages).toEqual([]);
 });
+
+test.for(shapes.flatMap((shape) => [0, 5_000, 300_000].map((pauseMs) => [shape, pauseMs])))(
+  'a deadman whose alert was ended while it was disabled pages again once it is enabled (%j, after %i ms)',
+  async ([shape, pauseMs]) => {
+    const { site, change, untilReturn } = await silentHost(shape, 'silent', inTopic);
+    const { undo } = await change({ ...rule, kind: 'disable' }, 'end');
+    await site.pass(pauseMs);
+    await change(undo);
+
+    expect(await untilReturn('jobs')).toMatchObject({
+      meanwhile: ['OK silent:a', 'CRITICAL silent:a'],
+      afterwards: ['OK silent:a'],
+    });
+  },
+);
