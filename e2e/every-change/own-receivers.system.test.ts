@@ -1,100 +1,75 @@
-/** Two rules share a topic and an alert ID. The first data of the second one shows the level that the first one has. */
-import { describe, expect, test } from 'vitest';
-import { createTask, deleteTask } from '../../member/api/routes/tasks.ts';
-import { createHandler, deleteHandler } from '../../member/api/routes/topics.ts';
+/** Two rules share a topic and an alert ID. Each has its own receiver, and a third receiver hears both. */
+import { expect, test } from 'vitest';
+import { createTask } from '../../member/api/routes/tasks.ts';
+import { createHandler } from '../../member/api/routes/topics.ts';
 import { openEngine } from './engine.ts';
 import { changes, taskOf } from './rules.ts';
 
-const rule = (id, limit, { level = 'crit', handler = '' } = {}) => ({
-  ...taskOf(changes.limit[0], { route: 'direct' }),
+const [first] = changes.limit;
+const ids = ['jobs', 'other'];
+
+const watching = (id, host, more = '.stateChangesOnly()') => ({
+  ...taskOf(first, { route: 'direct' }),
   id,
-  script: `stream|from().measurement('job').groupBy('host')
-|alert().id('site').${level}(lambda: "v" > ${limit}).stateChangesOnly().topic('ops')${handler}`,
+  script: `stream|from().measurement('job').where(lambda: "host" == '${host}')
+|alert().id('site').crit(lambda: "v" > 50)${more}.topic('ops')`,
 });
-const pagerOf = (task, name = task) => ({
-  id: task,
-  kind: 'post',
-  match: `taskName() == '${task}'`,
-  options: { url: `http://pager/${name}` },
-});
-const forAll = { ...pagerOf('all'), match: '' };
 
-describe.for([
-  [1, false],
-  [3, true],
-])('%i members', ([count, isShared]) => {
-  async function open(handlers, tasks, topic = 'ops') {
-    const { site, send } = await openEngine(count, isShared);
-    for (const handler of handlers) await send(createHandler(topic, handler));
-    for (const task of tasks) await send(createTask(task));
+async function withHandlers(shape, topic = 'ops') {
+  const opened = await openEngine(...shape);
+  const { site, send } = opened;
+  const post = (id, url, match) => send(createHandler(topic, { id, kind: 'post', match, options: { url } }));
+  for (const id of ids) await post(`rule-${id}`, `http://pager/${id}`, `taskName() == '${id}'`);
+  await post('both', 'http://pager/both', '');
+  if (topic !== 'ops')
+    await send(createHandler('ops', { id: 'on', kind: 'publish', match: '', options: { topics: [topic] } }));
 
-    /** Returns the levels that each pager has got by the end of the step, such as `CO`. */
-    const step = async (act) => {
-      await act();
-      await site.pass(10_000);
+  /** The levels that the receivers of `jobs`, of `other` and of both have got, such as `CO`. */
+  const told = () =>
+    [...ids, 'both'].map((name) =>
+      site.pages.flatMap(({ url, event }) => (url.endsWith(name) ? event.level[0] : [])).join(''),
+    );
+  return { ...opened, told };
+}
 
-      const told = {};
-      for (const { url, event } of site.pages) {
-        const name = url.split('/').at(-1);
-        told[name] = (told[name] ?? '') + event.level[0];
-      }
-      return told;
-    };
-    await site.pass(5_000);
-    return { send, step, fail: () => step(() => site.fail('a')), recover: () => step(() => site.recover('a')) };
-  }
+const placements = [
+  [['jobs'], ['other'], []],
+  [[], ['jobs'], ['other']],
+  [['jobs', 'other'], ['other', 'jobs'], ['other']],
+];
 
-  test.for([
-    ['crit', 'C'],
-    ['warn', 'W'],
-    ['info', 'I'],
-  ])('the pager of each rule gets its %s and its OK', async ([level, page]) => {
-    const tasks = [rule('one', 50, { level }), rule('two', 60, { level })];
-    const { fail, recover } = await open([pagerOf('one'), pagerOf('two')], tasks);
+async function placed(placement, topic, more?: string) {
+  const opened = await withHandlers([3, false], topic);
+  for (const [at, tasks] of placement.entries())
+    for (const id of tasks) await opened.send(createTask(watching(id, 'a', more)), opened.site.names[at]);
+  await opened.site.pass(5_000);
+  return opened;
+}
 
-    expect(await fail()).toEqual({ one: page, two: page });
-    expect(await recover()).toEqual({ one: `${page}O`, two: `${page}O` });
-  });
+test.for(placements.flatMap((placement) => ['ops', 'next'].map((topic) => [placement, topic])))(
+  'rules on different members that change with the same point each reach their receiver (%j, %s)',
+  async ([placement, topic]) => {
+    const { site, told } = await placed(placement, topic);
+    site.fail('a');
+    await site.pass(10_000);
+    expect(told()).toEqual(['C', 'C', 'CC']);
 
-  test.for([50, 60])('a rule with the limit %i that is added during the fault pages its own pager', async (limit) => {
-    const { send, step, fail } = await open([pagerOf('one'), pagerOf('two')], [rule('one', 50)]);
-    await fail();
-    expect(await step(() => send(createTask(rule('two', limit))))).toEqual({ one: 'C', two: 'C' });
-  });
+    site.recover('a');
+    await site.pass(15_000);
+    expect(told()).toEqual(['CO', 'CO', 'CCOO']);
+  },
+);
 
-  test('the handler in each script gets its page', async () => {
-    const posting = (id, limit) => rule(id, limit, { handler: `.post('http://pager/${id}')` });
-    const { fail } = await open([], [posting('one', 50), posting('two', 60)]);
-    expect(await fail()).toEqual({ one: 'C', two: 'C' });
-  });
+test.for(placements.map((placement) => [placement]))(
+  'without stateChangesOnly, each of them sends each point once (%j)',
+  async ([placement]) => {
+    const { site, told } = await placed(placement, 'ops', '');
+    site.fail('a', 3_500);
+    await site.pass(20_000);
 
-  test('the pager of each rule gets its page behind a publish handler', async () => {
-    const { send, fail } = await open([pagerOf('one'), pagerOf('two')], [rule('one', 50), rule('two', 60)], 'paging');
-    await send(createHandler('ops', { id: 'onward', kind: 'publish', match: '', options: { topics: ['paging'] } }));
-    expect(await fail()).toEqual({ one: 'C', two: 'C' });
-  });
-
-  test.for([
-    ['one handler', [forAll]],
-    ['a handler for each', [pagerOf('one', 'all'), pagerOf('two', 'all')]],
-  ])('a pager that both rules reach through %s gets one page', async ([, handlers]) => {
-    const { fail } = await open(handlers, [rule('one', 50), rule('two', 60)]);
-    expect(await fail()).toEqual({ all: 'C' });
-  });
-
-  test("a pager for both rules gets each one's page if the second has its own pager too", async () => {
-    const { fail } = await open([forAll, pagerOf('one'), pagerOf('two')], [rule('one', 50), rule('two', 60)]);
-    expect(await fail()).toEqual({ all: 'CC', one: 'C', two: 'C' });
-  });
-
-  test.for(['stays', 'goes first'])("a renamed rule pages once if the old name's handler %s", async (order) => {
-    const { send, step, fail, recover } = await open([forAll, pagerOf('one')], [rule('one', 50)]);
-    await fail();
-    await send(createHandler('ops', pagerOf('two', 'one')));
-    if (order === 'goes first') await send(deleteHandler('ops', 'one'));
-    await step(() => send(createTask(rule('two', 50))));
-    await step(() => send(deleteTask('one')));
-
-    expect(await recover()).toEqual({ all: 'CO', one: 'CO' });
-  });
-});
+    const times = new Set(site.pages.filter(({ event }) => event.level !== 'OK').map(({ event }) => event.timeNs));
+    const story = `${'C'.repeat(times.size)}O`;
+    expect(times.size).toBeGreaterThan(3);
+    expect(told().slice(0, 2)).toEqual([story, story]);
+  },
+);

@@ -71,6 +71,12 @@ export function sourceOf(source: Source): string {
   return source.task === '' ? groupOf(source) : `${groupOf(source)}|${source.node}@${source.task}`;
 }
 
+/** The task within a `sourceOf`. Undefined if it names none, or is that of another group. */
+export function taskOfSource(source: string, of: Pick<Source, 'name' | 'group'>): string | undefined {
+  const start = `${groupOf(of)}|`;
+  return source.startsWith(start) ? source.slice(source.indexOf('@', start.length) + 1) : undefined;
+}
+
 /** How observations name an event. */
 export function eventRef(
   key: string,

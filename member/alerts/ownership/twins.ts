@@ -12,12 +12,13 @@
  *
  * Twins have the same topic, event ID, event time, level, group and *ordinal*, which numbers a member's otherwise
  * identical publications: first, second and so on. Summaries must also list the same events. If two groups share an ID,
- * they are two events, as on a single member.
+ * they are two events, as on a single member. So are those of two tasks that reach different receivers (`rivals.ts`).
  */
 import { twinKeyOf } from '../model/event-key.ts';
 import { levelRank } from '../model/level.ts';
 import { farNs } from '../publishing/place.ts';
 import type { Placed } from './deduplication.ts';
+import { isRival } from './rivals.ts';
 import type { OwnershipState } from './state.ts';
 
 /** Call this whenever a key enters or leaves `state.pending` or `state.completed`. */
@@ -49,11 +50,8 @@ export function isPlainTwinOverruled(event: Placed & { readonly timeNs: bigint }
  * Whether another twin of this event has been sent, or is being sent. The *plain* twin is the one whose place is its
  * time.
  */
-export function hasSentTwin(
-  { twins, pending, completed }: OwnershipState,
-  key: string,
-  ignoresPlainTwin = false,
-): boolean {
+export function hasSentTwin(state: OwnershipState, key: string, ignoresPlainTwin = false): boolean {
+  const { twins, pending, completed } = state;
   if (twins.size === 0) return false;
   const twin = twinKeyOf(key);
   const hasBegun = (one: string): boolean =>
@@ -62,7 +60,11 @@ export function hasSentTwin(
   const isSent = (other: string): boolean =>
     completed.get(other)?.outcome === 'handled' || (hasBegun(other) && !hasBegun(key));
 
+  const own = pending.get(key)?.publication;
+  const isRivals = (other: string): boolean =>
+    own !== undefined && isRival(state, own, completed.get(other)?.group ?? pending.get(other)?.source);
+
   const placedTwins = twins.get(twin) ?? [];
   const candidates = ignoresPlainTwin ? placedTwins : [twin, ...placedTwins];
-  return candidates.some((other) => other !== key && isSent(other));
+  return candidates.some((other) => other !== key && isSent(other) && !isRivals(other));
 }

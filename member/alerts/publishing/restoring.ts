@@ -35,7 +35,7 @@ export function restoreOutbox(state: OutboxState, sequence: number, value: unkno
   // Identical publications are told apart by a counter, the ordinal (rule D15). Resume it from before the restart, so
   // that the next identical publication counts as a new event.
   const base = twinKey(publication, '');
-  const count = Math.max(state.ordinals.get(base)?.count ?? 0, Number(copy.ordinal) + 1);
+  const count = Math.max(state.ordinals.get(base)?.count ?? 0, Number.parseInt(copy.ordinal, 10) + 1);
   state.ordinals.set(base, { count, atMs: state.nowMs });
 }
 
