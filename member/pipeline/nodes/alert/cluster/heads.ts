@@ -1,4 +1,5 @@
 /** Reads a group's *head* from the shared topics: the last event that this node has published for it, on any member. */
+import { levelRank } from '../../../../alerts/model/level.ts';
 import type { SeenState } from '../../../../alerts/ownership/seen.ts';
 import type { Question } from '../../../../alerts/publishing/opinions.ts';
 import type { LiveTask } from '../../../ports/live-task.ts';
@@ -12,14 +13,21 @@ export interface LiveScope extends AlertScope {
   readonly live: LiveTask;
 }
 
-/** The owners of each shared topic drop what is placed before its head, so with two of them, the later head counts. */
+/**
+ * The owners of each shared topic drop what is placed before its head, so with two of them, the later head counts. Of two
+ * in one place, it is the one that the node disagrees with, or that topic would keep its level.
+ */
 export function headOf(scope: LiveScope, state: AlertState): SeenState | undefined {
   const { topic, scriptTopic } = scope.topics;
   const named = headIn(scope, topic, state);
   if (named !== undefined && isLeftToOtherNode(scope, state, named)) return undefined;
 
   const other = scriptTopic === topic ? undefined : headIn(scope, scriptTopic, state);
-  return named !== undefined && other !== undefined && other.placeNs > named.placeNs ? other : named;
+  if (named === undefined || other === undefined) return named;
+  if (other.placeNs !== named.placeNs) return other.placeNs > named.placeNs ? other : named;
+
+  const isContradicted = other.level !== named.level && levelRank(named.level) === state.data.computed;
+  return isContradicted ? other : named;
 }
 
 /** The head may be the alert of a node that had this number before an edit. A healthy group's OK would end it (rule D54). */
