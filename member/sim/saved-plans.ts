@@ -66,7 +66,9 @@ function textOf(value: unknown): string {
 
 /** JSON with a line for each field of the plan, and for each entry of its long lists. */
 export function formatPlan({ about, kind, plan }: SavedPlan): string {
-  const fields = Object.entries(plan).map(([name, value]: [string, unknown]) => {
+  const fields = Object.entries(plan).flatMap(([name, value]: [string, unknown]) => {
+    if (value === undefined) return [];
+
     const entries = Array.isArray(value) && name !== 'points' && typeof value[0] === 'object' ? value : undefined;
     const text =
       entries === undefined ? textOf(value) : `[\n${entries.map((one) => `      ${textOf(one)}`).join(',\n')}\n    ]`;
