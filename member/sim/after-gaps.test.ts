@@ -70,7 +70,33 @@ describe('a member that wakes from a freeze, and gets its backlog with holes', (
   });
 });
 
-describe('a member that has missed the healthy run of a batch rule', () => {
+describe.for([1, 3])('a deadman on %i members, one of which wakes shortly before its next report', (count) => {
+  async function wake(hosts) {
+    const bench = await TaskBench.open(count, { t: `${from}|deadman(0.0, 30s)${byHost}` });
+    const { cluster } = bench;
+    const others = [0, 1].slice(0, count - 1);
+    await bench.feed(88 - (cluster.wallSeconds % 30), { a: 1, b: 1 });
+
+    // It is frozen just after a report, and has counted no point since.
+    await bench.wait(3_000);
+    silence(cluster, [count - 1]);
+    await bench.feed(50, hosts, others);
+    cluster.process(count - 1).thaw();
+    await bench.wait(1_000);
+    await bench.feed(90, hosts);
+    return bench.told();
+  }
+
+  test('pages for no host that has been sending', async () => {
+    expect(await wake({ a: 1, b: 1 })).toEqual([]);
+  });
+
+  test('pages for a host that has stopped', async () => {
+    expect(await wake({ a: 1 })).toEqual(['b=CRITICAL']);
+  });
+});
+
+describe('a member that has missed runs of a batch rule', () => {
   const epochMs = Date.parse('2026-10-01T00:00:00Z');
   const counting = (schedule) =>
     `batch|query('SELECT v FROM "db"."rp".m').groupBy('h').period(10s)${schedule}|mean('v')
@@ -116,6 +142,13 @@ describe('a member that has missed the healthy run of a batch rule', () => {
     const { bench, runUntil } = await miss(freezing, schedules[0], [20, 30, 50, 60, 70, 80]);
     await runUntil(120);
     expect(bench.toldAt()).toEqual(['a=CRITICAL@70', 'a=OK@90']);
+  });
+
+  test("doesn't end the others' alert with its shorter count, but with the recovery", async () => {
+    const { bench, cluster, runUntil } = await miss(cutOff, schedules[0], [40, 50, 60, 70, 80, 90, 100], 65);
+    for (const member of [0, 1]) cluster.setInfluxDown(member, true);
+    await runUntil(130);
+    expect(bench.toldAt()).toEqual(['a=CRITICAL@60', 'a=OK@110']);
   });
 
   test("still pages if the others don't answer", async () => {

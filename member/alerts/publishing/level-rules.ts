@@ -98,6 +98,12 @@ export const levelRules: readonly LevelRule[] = [
     decision: 'drop',
   },
   {
+    name: 'short-run-against-others',
+    reason: "A count or duration that may lack its beginning can't lower another member's alert.",
+    applies: (situation) => lowersOthers(situation) && situation.mayHaveShortRun,
+    decision: 'drop',
+  },
+  {
     name: 'against-others',
     reason: 'Another member has raised this alert, and may have data that this one lacks.',
     applies: lowersOthers,

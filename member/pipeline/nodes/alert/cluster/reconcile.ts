@@ -37,7 +37,7 @@ export interface Facts {
   /** Why this member's result may be wrong. */
   readonly data: Pick<
     Situation,
-    'isCold' | 'hasMissedData' | 'mayLackSeries' | 'mayHaveHole' | 'followsGap' | 'isOutdated'
+    'isCold' | 'hasMissedData' | 'mayLackSeries' | 'mayHaveHole' | 'followsGap' | 'mayHaveShortRun' | 'isOutdated'
   >;
   /** True if the others were asked about this level, and none has objected. */
   readonly isAgreed: boolean;
@@ -171,6 +171,7 @@ function situationOf(state: AlertState, evaluation: Evaluation, head: Head | nul
     mayLackSeries: data.mayLackSeries,
     mayHaveHole: data.mayHaveHole,
     followsGap: data.followsGap,
+    mayHaveShortRun: data.mayHaveShortRun,
     isRetried: evaluation.isRetried === true,
     isLastChance: evaluation.isLastChance === true,
     isAdopted: state.published.isAdopted,

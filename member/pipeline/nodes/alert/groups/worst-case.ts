@@ -36,6 +36,12 @@ export function withLongestRuns(context: MachineContext, state: AlertState, rows
   return worst;
 }
 
+/** Whether the alert depends on runs, and all their conditions hold. After a gap, they may have begun earlier. */
+export function areRunsHolding(context: MachineContext, { group }: AlertState): boolean {
+  const machines = context.warmUp?.runs.map(({ node }) => context.machineOf(node.name)) ?? [];
+  return machines.length > 0 && machines.every((one) => one instanceof StateMachine && one.isHolding(group.number));
+}
+
 function mayBeTooShort(context: MachineContext, { node, progress }: StateRun, group: number, time: number): boolean {
   const machine = context.machineOf(node.name);
   // The script may ask for a longer run than the warm-up lasts.
