@@ -54,7 +54,7 @@ test.for([
   ['worst-case', { ...restarted, isWorstCase: true }, 'ask'],
   ['late-series', { mayLackSeries: true, isOutdated: true }, 'ask-then'],
   ['late-series-behind', { mayLackSeries: true, head: { level: CRIT, position: 'apart' } }, 'ask'],
-  ['late-series-inhibited', { mayLackSeries: true, hasCategory: true }, 'ask'],
+  ['late-series-inhibited', { mayLackSeries: true, isLackingAndInhibited: true }, 'ask'],
   ['outdated', { isOutdated: true, mayHaveHole: true }, 'ask-newer'],
   ['outdated-and-retried', { isOutdated: true, isRetried: true }, 'ask'],
   ['hole', { mayHaveHole: true, isRetried: true }, 'ask-whole'],

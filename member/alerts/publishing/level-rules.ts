@@ -164,7 +164,7 @@ export const levelRules: readonly LevelRule[] = [
   {
     name: 'late-series-inhibited',
     reason: 'The window may lack series, and a level that is over could page if its inhibition ends during the wait.',
-    applies: ({ mayLackSeries, hasCategory }) => mayLackSeries && hasCategory,
+    applies: ({ isLackingAndInhibited }) => isLackingAndInhibited,
     decision: 'ask',
   },
   {

@@ -63,7 +63,7 @@ function coldFor({ context }: AlertScope, state: AlertState): number {
   return context.warmUp.coldFor(state.group.number, state.data.time, context.environment.clock.monotonicMs());
 }
 
-function isInhibited({ context, traits: { category } }: AlertScope, { identity, group }: AlertState): boolean {
+export function isInhibited({ context, traits: { category } }: AlertScope, { identity, group }: AlertState): boolean {
   if (category === '') return false;
 
   const tags = identity.named?.tags ?? group.tags;

@@ -37,7 +37,14 @@ export interface Facts {
   /** Why this member's result may be wrong. */
   readonly data: Pick<
     Situation,
-    'isCold' | 'hasMissedData' | 'mayLackSeries' | 'mayHaveHole' | 'followsGap' | 'mayHaveShortRun' | 'isOutdated'
+    | 'isCold'
+    | 'hasMissedData'
+    | 'mayLackSeries'
+    | 'isLackingAndInhibited'
+    | 'mayHaveHole'
+    | 'followsGap'
+    | 'mayHaveShortRun'
+    | 'isOutdated'
   >;
   /** True if the others were asked about this level, and none has objected. */
   readonly isAgreed: boolean;
@@ -169,6 +176,7 @@ function situationOf(state: AlertState, evaluation: Evaluation, head: Head | nul
     isWorstCase: evaluation.isWorstCase === true,
     hasMissedData: data.hasMissedData,
     mayLackSeries: data.mayLackSeries,
+    isLackingAndInhibited: data.isLackingAndInhibited,
     mayHaveHole: data.mayHaveHole,
     followsGap: data.followsGap,
     mayHaveShortRun: data.mayHaveShortRun,
@@ -178,7 +186,6 @@ function situationOf(state: AlertState, evaluation: Evaluation, head: Head | nul
     isOldData: evaluation.wasHeld === true || isOldData(position, evaluation.timeNs, facts.wallNs),
     isFromBeforeStart: isFromBeforeStart(position, evaluation, facts.firstDataNs),
     isDeadman: traits.isDeadman,
-    hasCategory: traits.category !== '',
     isStateChangesOnly: traits.isStateChangesOnly,
     isOutdated: data.isOutdated,
   };
