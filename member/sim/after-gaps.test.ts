@@ -96,6 +96,50 @@ describe.for([1, 3])('a deadman on %i members, one of which wakes shortly before
   });
 });
 
+describe.for(['freeze', 'restart'])("a deadman that gets a silent host's last points after a %s", (how) => {
+  /** Returns what is told about a host that falls silent `after` seconds into the member's absence. */
+  async function returning(after, { silentFor = 100, movesTo = [0, 1, 2] } = {}) {
+    const bench = await TaskBench.open(3, { t: `${from}|deadman(0.0, 20s)${byHost}` });
+    const { cluster } = bench;
+    bench.isTelegraf = true;
+    await bench.feed(65 - (cluster.wallSeconds % 20), { a: 1, b: 1 });
+
+    const firstSecond = cluster.wallSeconds;
+    if (how === 'freeze') silence(cluster, [woken]);
+    else cluster.stop(woken);
+    await bench.feed(after, { a: 1, b: 1 }, [0, 1]);
+    await bench.feed(48 - after, { b: 1 }, [0, 1]);
+    if (how === 'freeze') cluster.process(woken).thaw();
+    else await cluster.start(woken);
+
+    await bench.feed(10, { b: 1 });
+    const backlog = Array.from({ length: after }, (_, second) => `m,h=a v=1 ${firstSecond + second}`);
+    cluster.writeAsTelegraf(backlog.join('\n'), [woken]);
+    await bench.feed(silentFor - 58 + after, { b: 1 });
+
+    const meanwhile = bench.told();
+    for (let second = 0; second < 45; second++) {
+      cluster.writeAsTelegraf(`m,h=a v=1 ${cluster.wallSeconds}`, movesTo);
+      await bench.feed(1, { b: 1 });
+    }
+    return [meanwhile, bench.told().slice(meanwhile.length)];
+  }
+
+  const truth = [['a=CRITICAL'], ['a=OK']];
+
+  test('ends no alert', async () => {
+    expect(await returning(5)).toEqual(truth);
+  });
+
+  test('holds back no page', async () => {
+    expect(await returning(45, { silentFor: 40 })).toEqual(truth);
+  });
+
+  test('still ends the alert if the host returns only to that member', async () => {
+    expect(await returning(5, { silentFor: 60, movesTo: [woken] })).toEqual(truth);
+  });
+});
+
 describe('a member that has missed runs of a batch rule', () => {
   const epochMs = Date.parse('2026-10-01T00:00:00Z');
   const counting = (schedule) =>

@@ -11,6 +11,7 @@ import type { AlertState } from '../state/alert-state.ts';
 import type { OpenQuestion } from '../state/consultation.ts';
 import type { Evaluation } from '../state/evaluation.ts';
 import { sourceOf, type LiveScope } from './heads.ts';
+import { lastPointsOf } from './last-points.ts';
 import type { Verdict } from './reconcile.ts';
 
 type VerdictOf<Kind> = Extract<Verdict, { readonly kind: Kind }>;
@@ -146,6 +147,7 @@ function doubtOf(
 
   return {
     ...sourceOf(scope, state),
+    ...lastPointsOf(scope, state),
     // The others may never reach the time of a wrong clock. Of a group that is gone here, any recent point counts.
     time: isFuture(timeNs, clock.wallNs()) ? 0 : Number(timeNs) / 1e9 - goneFor / 2,
     level,
