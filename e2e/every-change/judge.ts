@@ -228,10 +228,6 @@ function isBeyondClient(course: Course, host: string): boolean {
   // A script's alert vanishes with its task, so nobody sees one that opens just before that.
   const isUnseen = wiring.route === 'script' || course.said.some((text) => text.includes('has opened meanwhile may'));
   const hasOpenedMeanwhile = isUnseen && host.startsWith('job') && isLeftBehind(course, host);
-
-  // The handlers of a rule's two names retry separately, so an OK can overtake its page.
-  const hasTwoHandlers = wiring.route === 'by task name' && course.from.id !== course.to.id;
-  if (hasTwoHandlers && wiring.pager === 'is down' && host.startsWith('job')) return true;
   if (client === 'intent') return hasOpenedMeanwhile;
 
   // A repeat finds the task as wanted. Only a deleted task's alerts are found again, by the handler that they keep.

@@ -19,8 +19,35 @@ export function markQueue({ changedQueues }: DeliveryState, queue: HandlerQueue)
 }
 
 /** Also yields the alert queues that change meanwhile. */
-export function* takeChangedAlertQueues({ changedAlertQueues }: DeliveryState): Iterable<AlertQueue> {
-  for (const alertQueue of changedAlertQueues) if (changedAlertQueues.delete(alertQueue)) yield alertQueue;
+export function* takeChangedAlertQueues(state: DeliveryState): Iterable<AlertQueue> {
+  const { changedAlertQueues } = state;
+  for (const alertQueue of changedAlertQueues) {
+    changedAlertQueues.delete(alertQueue);
+    noteQueueChange(state, alertQueue);
+    yield alertQueue;
+  }
+}
+
+/** Keeps the index up to date, and marks the alert queues that wait for this one. */
+function noteQueueChange(state: DeliveryState, alertQueue: AlertQueue): void {
+  const { alertQueuesById } = state;
+  const { id, deliveries, heldUp } = alertQueue;
+  const withId = alertQueuesById.get(id);
+
+  if (deliveries.length === 0) {
+    withId?.delete(alertQueue);
+    if (withId?.size === 0) alertQueuesById.delete(id);
+  } else if (withId === undefined) alertQueuesById.set(id, new Set([alertQueue]));
+  else withId.add(alertQueue);
+
+  if (heldUp === null) return;
+  alertQueue.heldUp = null;
+  for (const waiting of heldUp) markAlertQueue(state, waiting);
+}
+
+/** `waiting` is looked at again when `first` changes. */
+export function holdUp(first: AlertQueue, waiting: AlertQueue): void {
+  (first.heldUp ??= new Set()).add(waiting);
 }
 
 export function* takeChangedQueues({ changedQueues }: DeliveryState): Iterable<HandlerQueue> {
