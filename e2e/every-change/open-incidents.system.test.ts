@@ -1,9 +1,9 @@
 /** Changes during an incident, judged at the pager: a deadman's silent host, another address, and alerts that are given up. */
 import { expect, test } from 'vitest';
-import { createSilence } from '../../member/api/routes/alerts.ts';
+import { createSilence, listFiring } from '../../member/api/routes/alerts.ts';
 import { listVersions } from '../../member/api/routes/task-past.ts';
 import { createTask, deleteTask, replaceTask } from '../../member/api/routes/tasks.ts';
-import { createHandler, listHandlers } from '../../member/api/routes/topics.ts';
+import { createHandler, deleteHandler, listHandlers } from '../../member/api/routes/topics.ts';
 import { clients } from './clients.ts';
 import { usualDraws } from './draws.ts';
 import { openEngine } from './engine.ts';
@@ -189,6 +189,59 @@ test.for([
     expect(await handlerIds()).toEqual(['pager']);
   },
 );
+
+/** The codes of the members' warnings about deliveries. */
+function deliveryWarnings(site) {
+  const codes = [...site.world.members.values()].flatMap(({ member }) =>
+    [...member.warnings(), ...member.status.findings()].map(({ code }) => code),
+  );
+  return [...new Set(codes.filter((code) => /^(handler|alerts)-/.test(code)))];
+}
+
+test.for([
+  [[1, false], 'is down'],
+  [[1, false], 'refuses'],
+  [[3, true], 'is down'],
+])('only the new address counts for the warnings once a dead one is replaced (%j, it %s)', async ([shape, fault]) => {
+  const { site, send, handlerIds, readdress } = await firing(shape, post('first'));
+  site.pagerAt.set('http://pager/first', fault);
+  site.fail('a');
+  await site.pass(10_000);
+  expect(deliveryWarnings(site)).not.toEqual([]);
+
+  await readdress('end');
+  await site.pass(10_000);
+  site.recover('a');
+  await site.pass(10_000);
+  expect(toldAt(site, 'second').at(-1)).toBe('OK job:a');
+  expect(deliveryWarnings(site)).toEqual([]);
+
+  site.fail('a');
+  await site.pass(10_000);
+  expect(await send(listFiring)).toEqual({ alerts: [expect.objectContaining({ delivery: 'delivered' })] });
+
+  site.pagerAt.set('http://pager/second', 'is down');
+  site.recover('a');
+  await site.pass(10_000);
+  expect(deliveryWarnings(site)).toContain('handler-behind');
+
+  site.pagerAt.delete('http://pager/second');
+  site.mute('a');
+  for (let step = 0; step < 7; step++) await site.pass(270_000);
+  expect([await handlerIds(), deliveryWarnings(site)]).toEqual([['pager'], []]);
+});
+
+test('an old address without a successor still warns if it lacks an OK', async () => {
+  const { site, send, readdress } = await firing([1, false], post('first'));
+  site.fail('a');
+  await site.pass(5_000);
+  await readdress('end');
+  await send(deleteHandler('ops', 'pager'));
+  site.pager = 'is down';
+  site.recover('a');
+  await site.pass(10_000);
+  expect(deliveryWarnings(site)).toContain('handler-behind');
+});
 
 /** Returns a function that runs `apply --prune` with an edit of the first version. */
 function applierOf(site) {

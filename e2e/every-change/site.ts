@@ -37,6 +37,8 @@ export class Site {
   /** What the pagers have accepted. */
   readonly pages: Page[] = [];
   pager: 'accepts' | 'refuses' | 'is down' = 'accepts';
+  /** The pagers that differ from the others, by URL. */
+  readonly pagerAt = new Map<string, Site['pager']>();
   readonly #served = new Map<string, ServedMember>();
   readonly #options: SiteOptions;
   /** The hosts that send no points. */
@@ -179,7 +181,7 @@ export class Site {
           const url = kind === 'post' ? options?.['url'] : globalUrl;
           if (typeof url !== 'string') throw new Error('a handler of the site has no URL');
 
-          const failure = failures[this.pager];
+          const failure = failures[this.pagerAt.get(url) ?? this.pager];
           if (failure === null) this.pages.push({ atMs: this.now(), url, event });
           done({ failure, durationMs: 10 });
         }),

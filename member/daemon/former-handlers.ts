@@ -15,7 +15,7 @@ export function watchFormerHandlers(member: Member, log: Log): { dispose(): void
     member,
     clock: { nowMs: systemClock.nowMs, startTimer },
     onDeleted: ({ topic, id }) =>
-      logger.info('deleted a former handler that has sent its last OK', ['topic', topic], ['handler', id]),
+      logger.info('deleted a former handler that has nothing more to send', ['topic', topic], ['handler', id]),
     onError: ({ topic, id }, error) =>
       logger.debug('failed to delete a former handler', ['topic', topic], ['handler', id], ['err', error]),
   });

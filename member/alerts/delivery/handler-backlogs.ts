@@ -11,7 +11,7 @@ import { feedOf } from '../model/script-topic.ts';
 import { ageMs } from '../step/age.ts';
 import type { StepState } from '../step/state.ts';
 import type { HandlerQueue } from './delivery.ts';
-import { allQueues } from './handler-set.ts';
+import { allQueues, isReplacedQueue } from './handler-set.ts';
 import { isAggregate } from './intervals.ts';
 import type { DeliveryState } from './state.ts';
 
@@ -45,14 +45,18 @@ const slowMs = 60_000;
 const givenUpWarningMs = 3_600_000;
 const mostWarnings = 10;
 
-/** Sorted by topic and ID. A handler is troubled if it has events waiting, or has had a failure. */
+/**
+ * Sorted by topic and ID. A handler is troubled if it has events waiting, or has had a failure. That is alarming unless
+ * its address has been replaced.
+ */
 export function handlerBacklogs(
   state: DeliveryState,
-  which: 'troubled' | 'all' = 'troubled',
+  which: 'alarming' | 'troubled' | 'all' = 'troubled',
 ): readonly HandlerBacklog[] {
   const isTroubled = (queue: HandlerQueue): boolean =>
     (queue.size > 0 && waitingIn(queue) > 0) || queue.lastFailure !== null || queue.givenUp.count > 0;
   return allQueues(state, which === 'all' ? undefined : isTroubled)
+    .filter((queue) => which !== 'alarming' || !isReplacedQueue(state, queue))
     .map((queue) => backlogOf(state, queue))
     .sort((a, b) => (a.topic === b.topic ? (a.handler < b.handler ? -1 : 1) : a.topic < b.topic ? -1 : 1));
 }

@@ -3,6 +3,21 @@
 export const formerSuffix = '.old';
 export const onlyRecoveries = ' AND level() == OK';
 
-export function isFormer({ id, match }: { readonly id: string; readonly match: string }): boolean {
-  return id.replace(/-\d{1,9}$/, '').endsWith(formerSuffix) && match.endsWith(onlyRecoveries);
+interface Handler {
+  readonly id: string;
+  readonly match: string;
+}
+
+const withoutNumber = (id: string): string => id.replace(/-\d{1,9}$/, '');
+
+export function isFormer({ id, match }: Handler): boolean {
+  return match.endsWith(onlyRecoveries) && withoutNumber(id).endsWith(formerSuffix);
+}
+
+/**
+ * Whether this is a former handler whose successor is among these handlers of its topic. That one gets the same OKs, and
+ * the old address has often been replaced because it is dead. So its failures raise no warning.
+ */
+export function isReplaced(handler: Handler, inTopic: () => readonly Handler[]): boolean {
+  return isFormer(handler) && inTopic().some(({ id }) => id + formerSuffix === withoutNumber(handler.id));
 }

@@ -1,9 +1,10 @@
 /**
  * Deletes a former handler once it has done its work: the alerts that were open when it appeared have ended, and its
- * receiver has taken their OKs. The first owner of its topic does that, because an owner knows what is still waiting.
+ * receiver has taken their OKs, or seems dead. The first owner of its topic does that, because an owner knows
+ * what is still waiting.
  */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
-import { isFormer } from '../../base/rules/former-handler.ts';
+import { isFormer, isReplaced } from '../../base/rules/former-handler.ts';
 import { levelsOfMatch } from '../../handlers/routes/routes.ts';
 import type { ClockPort, Timer } from '../ports.ts';
 import type { HandlersApi } from './handlers-api.ts';
@@ -12,6 +13,8 @@ import type { TopicsApi } from './topics-api.ts';
 const reviewMs = 5_000;
 /** The handler is saved before the address changes, and an alert may open in between. A member may also be catching up. */
 const collectMs = 20_000;
+/** An address that has been replaced counts as dead once an OK has waited for it this long. */
+const deadAfterMs = 1_800_000;
 
 interface FormerHandlersOptions {
   readonly member: {
@@ -70,19 +73,23 @@ export class FormerHandlers {
       const sent = inTopic.filter(({ task }) => levelsOfMatch(handler.match, task).length > 0).map(({ id }) => id);
       duty.owed = new Set([...duty.owed, ...sent].filter((id) => openIds.has(id)));
 
-      const isDone = !isCollecting && duty.owed.size === 0 && this.#hasDelivered(handler);
+      const isDone = !isCollecting && duty.owed.size === 0 && this.#hasNothingToSend(handler);
       if (isDone && duty.wasDone) void this.#delete(handler);
       duty.wasDone = isDone;
     }
   }
 
   /** False on any member but the topic's first owner. */
-  #hasDelivered({ topic, id }: HandlerSpec): boolean {
-    const { topics, memberId } = this.#options.member;
+  #hasNothingToSend(handler: HandlerSpec): boolean {
+    const { topic, id } = handler;
+    const { topics, handlers, memberId } = this.#options.member;
     const [first] = topics.owners().topics.find((owned) => owned.topic === topic)?.owners ?? [];
     if (first !== undefined && first.id !== memberId) return false;
 
-    const left = [...topics.handlerBacklogs().filter(({ waiting }) => waiting > 0), ...topics.refusedRecoveries()];
+    const inTopic = () => handlers.all().filter((other) => other.topic === topic);
+    const limitMs = isReplaced(handler, inTopic) ? deadAfterMs : Infinity;
+    const waiting = topics.handlerBacklogs().filter(({ oldest }) => oldest !== null && oldest.ageMs < limitMs);
+    const left = [...waiting, ...topics.refusedRecoveries()];
     return !left.some((one) => one.topic === topic && one.handler === id);
   }
 
