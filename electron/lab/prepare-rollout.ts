@@ -22,6 +22,7 @@ import {
 } from '../deploy/definition.ts';
 import { describeRollout, readLastRollout, saveLastRollout, undoChanges } from '../deploy/lab/last-rollout.ts';
 import type { Change } from '../deploy/change.ts';
+import { withInboxBlocked } from '../deploy/lab/lab-inbox.ts';
 import { mergeLabChanges } from '../deploy/lab/merge.ts';
 import { changesOfRule, ruleChanges, ruleDefinitions } from '../deploy/lab/one-rule.ts';
 import { readMember, type LongWork, type ReachedMember } from '../deploy/server/reached-member.ts';
@@ -86,10 +87,11 @@ export async function prepareRollout(
   const { copied, logins } = known;
   return compareWithMembers(source, reached, {
     changesFor(members) {
-      if (rule !== null) return ruleChanges(rule.value, members, { ...known, inbox });
+      if (rule !== null) return withInboxBlocked(ruleChanges(rule.value, members, known), inbox);
 
       const edited = withoutLabsOwn(definitions, known, samples);
-      return mergeLabChanges({ copied: groupDefinitions(copied), lab: edited, members, logins });
+      const changes = mergeLabChanges({ copied: groupDefinitions(copied), lab: edited, members, logins });
+      return withInboxBlocked(changes, inbox);
     },
     async record(done, members) {
       await saveLastRollout(lastFile, describeRollout({ lab: lab.name, at: Date.now(), copied }, done, members));

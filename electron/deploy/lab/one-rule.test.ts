@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { groupDefinitions } from '../definition.ts';
+import { withInboxBlocked } from './lab-inbox.ts';
 import { ruleChanges, ruleDefinitions } from './one-rule.ts';
 
 const inbox = 'http://127.0.0.1:19000';
@@ -16,7 +17,8 @@ const handler = (id, url) => ({ topic: 't', id, kind: 'post', match: '', options
 
 function changesFor(inLab, deployed) {
   const rule = ruleDefinitions(groupDefinitions(inLab), 'a', inbox).value;
-  return ruleChanges(rule, [{ name: 'one', before: groupDefinitions(deployed) }], { copied: [], logins: [], inbox });
+  const members = [{ name: 'one', before: groupDefinitions(deployed) }];
+  return withInboxBlocked(ruleChanges(rule, members, { copied: [], logins: [] }), inbox);
 }
 const named = (changes) =>
   changes.map(({ state, id, checks }) => [state, id, ...checks.map(({ result }) => result)].join(' '));
@@ -42,6 +44,12 @@ test('finds nothing to do for a rule with a secret that the cluster has already'
   ]);
 });
 
-test("blocks a script that sends to the lab's inbox", () => {
-  expect(named(changesFor([task('a', 1, `.post('${inbox}/t/t')`)], []))).toEqual(['new a error']);
+test.for([
+  [task('a', 1, `.post('${inbox}/t/t')`), 'new a error'],
+  [task('a', 1, `.post('${inbox}' + '/t/t')`), 'new a error'],
+  [task('a', 1, ".post('http://localhost:19000')"), 'new a error'],
+  [{ ...task('a', 1, ".post(inbox + '/t/t')"), vars: { inbox: { type: 'string', value: inbox } } }, 'new a error'],
+  [task('a', 1, ".post('http://127.0.0.1:1900/t/t')"), 'new a'],
+])("blocks a script only if it sends to the lab's inbox (%#)", ([inLab, result]) => {
+  expect(named(changesFor([inLab], []))).toEqual([result]);
 });

@@ -2,7 +2,7 @@
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
 import { isSameName, type DefinitionName } from '../../contract/connections.ts';
 import { handlerIdOf } from '../../contract/rule-handler.ts';
-import { errorCheck, withChecks, type Change, type Member } from '../change.ts';
+import type { Change, Member } from '../change.ts';
 import {
   findDefinition,
   flattenDefinitions,
@@ -10,16 +10,12 @@ import {
   isTask,
   nameOfDefinition,
   redactDefinition,
-  textsIn,
   type Definition,
 } from '../definition.ts';
 import type { Definitions } from '../server/definitions.ts';
 import type { CopyRecord } from './copy-record.ts';
+import { usesInbox } from './lab-inbox.ts';
 import { mergeLabChanges } from './merge.ts';
-
-/** `inbox` is the address of the lab's inbox, which no cluster may be given. */
-const usesInbox = (definition: Definition | null, inbox: string): boolean =>
-  textsIn(definition).some((text) => text.includes(`${inbox}/`));
 
 export function ruleDefinitions(lab: Definitions, id: string, inbox: string): Result<readonly Definition[], string> {
   const task = lab.tasks.find((one) => one.id === id);
@@ -34,7 +30,7 @@ export function ruleDefinitions(lab: Definitions, id: string, inbox: string): Re
 export function ruleChanges(
   rule: readonly Definition[],
   members: readonly Member[],
-  { copied, logins, inbox }: Pick<CopyRecord, 'copied' | 'logins'> & { readonly inbox: string },
+  { copied, logins }: Pick<CopyRecord, 'copied' | 'logins'>,
 ): readonly Change[] {
   const deployed = members.flatMap(({ before }) => flattenDefinitions(before));
   const bases = rule.flatMap((definition) => {
@@ -46,10 +42,7 @@ export function ruleChanges(
   // Which members run a task is the cluster's matter.
   const placed = bases.find(isTask)?.members;
   const lab = rule.map((one) => (isTask(one) ? { ...one, members: placed } : one));
-  const changes = mergeLabChanges({ copied: groupDefinitions(bases), lab: groupDefinitions(lab), members, logins });
-
-  const blocked = errorCheck('It sends to the lab’s inbox. Give it a real address, or a topic.');
-  return changes.map((change) => (usesInbox(change.authored, inbox) ? withChecks(change, [blocked]) : change));
+  return mergeLabChanges({ copied: groupDefinitions(bases), lab: groupDefinitions(lab), members, logins });
 }
 
 /** Of a project's changes, those of this rule, with what they need. */

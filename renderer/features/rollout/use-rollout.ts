@@ -62,16 +62,33 @@ function comparisonOf(source: Source): Question<Compared> {
 const isHarmless = ({ risk, checks }: RolloutChange): boolean =>
   risk === null && checks.every(({ isWarning }) => isWarning !== true);
 
+/**
+ * The keys of the ticked changes. `ticks` has what the user has ticked or unticked, and any other change is ticked if it
+ * is harmless. The parts of one rule go together, because half a rule may reach nobody. Open alerts don't hold it back.
+ */
+export function tickedKeys(
+  changes: readonly RolloutChange[],
+  ticks: ReadonlyMap<string, boolean>,
+  isOneRule: boolean,
+): ReadonlySet<string> {
+  const task = changes.find(({ kind }) => kind === 'task');
+  const isSound = (change: RolloutChange): boolean =>
+    canRollOut(change) && isHarmless({ ...change, checks: change.checks.filter(({ of }) => of !== 'alerts') });
+  const isRuleTicked = (task && ticks.get(keyOf(task))) ?? changes.every(isSound);
+
+  const ticked = changes.filter((one) => ticks.get(keyOf(one)) ?? (isOneRule ? isRuleTicked : isHarmless(one)));
+  return new Set(ticked.map(keyOf));
+}
+
 /** Compares the source with the cluster in the current tab. If `source` is null, nothing is compared. */
 export function useRollout(source: Source | null): Rollout {
   const { bridge, feed } = useLab();
   const asked = useQuestion(bridge, source && comparisonOf(source), { keepsPrevious: true });
-  /** What the user has ticked or unticked. Any other change is chosen if it is harmless. */
   const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
   const current = asked.isPrevious || asked.isReading ? null : asked.value;
   const compared = asked.isPrevious ? asked.value : current;
   const changes = current?.changes ?? [];
-  const ticked = new Set(changes.filter((change) => ticks.get(keyOf(change)) ?? isHarmless(change)).map(keyOf));
+  const ticked = tickedKeys(changes, ticks, source?.task !== undefined);
   const chosen = changes.filter(
     (change) => canRollOut(change) && [change, ...change.needs].every((one) => ticked.has(keyOf(one))),
   );
