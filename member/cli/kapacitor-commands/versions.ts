@@ -12,8 +12,9 @@ import type { Command } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { flagsOf, parseFlags } from '../client/flags.ts';
 import { dbrpList, fitted, localSecond, table } from '../client/format.ts';
-import { objectsOf, textOf, type JsonObject } from '../client/shape.ts';
+import { objectsOf, textOf, warningsOf, type JsonObject } from '../client/shape.ts';
 import { warn } from '../client/warn.ts';
+import { warnOfOtherVersions } from './other-versions.ts';
 
 export const versions: Command = {
   words: 'ID [NUMBER]',
@@ -39,6 +40,7 @@ export const restore: Command = {
   more: [
     'The task keeps its status, its open alerts and the secrets that it has now.',
     'A warning names the open alerts that the restored version may never end.',
+    'Like define, it changes only this member unless the task is shared. A warning names the members with another version.',
   ],
   options: restoreOptions,
   async run({ connection, out }, args) {
@@ -50,8 +52,10 @@ export const restore: Command = {
     const all = await fetchVersions(connection, id);
     const [present] = all;
     const old = pick(all, id, number);
-    if (present === undefined || old === present)
-      return warn(`nothing was changed, because ${id} has this version now`);
+    if (present === undefined || old === present) {
+      warn(`nothing was changed, because ${id} has this version now`);
+      return warnOfOtherVersions(connection, id);
+    }
 
     const { script, vars } = bool.has('old-secrets') ? textsOf(old) : keepingSecrets(old, present);
     const hasTemplate = await isScriptOfTemplate(connection, old['template-id'], script);
@@ -60,12 +64,14 @@ export const restore: Command = {
     const json = { ...source, vars, members, dbrps: declaresDatabases(script) ? [] : old.dbrps };
     const query = { restore: number, 'old-secrets': String(bool.has('old-secrets')) };
     const judged = await connection.json('GET', versionsOfTaskPath(id), { query });
-    await connection.json('PUT', wholeTaskPath(id), { json });
+    const saved = await connection.json('PUT', wholeTaskPath(id), { json });
 
+    for (const warning of warningsOf(saved)) warn(warning);
     warnOfAlerts(objectsOf(judged['left-behind']));
     if (!hasTemplate && old['template-id'] !== '')
       warn(`the template ${old['template-id']} has changed since, so ${id} now has a script of its own`);
     out(`Restored version ${old.number} of ${id}.\n`);
+    await warnOfOtherVersions(connection, id);
   },
 };
 

@@ -17,6 +17,12 @@ const limitsOf = async (api, id = 'a') =>
   (await versionsOf(api, id)).map(({ number, script: text }) => `${number}:${/> (\w+)/.exec(text)[1]}`).join(' ');
 const patch = async (api, path: string, body: object) => expect((await api.ask('PATCH', path, body)).status).toBe(200);
 
+async function restoreWarnings(api, words: string) {
+  vi.mocked(warn).mockClear();
+  await run(api, `restore ${words}`);
+  return vi.mocked(warn).mock.calls.flat();
+}
+
 test('keeps the last 20 versions across a restart, and counts no change of status as one', async () => {
   const { api, folder, member } = await members.startNew();
   await api.define({ id: 'a', script: script(1) });
@@ -64,7 +70,7 @@ test('every member of a cluster lists the same versions of a shared task, with w
 
   await first.define({ id: 'a', script: script(1) });
   await patch(second, '/tasks/a', { script: script(2) });
-  await run(first, 'restore a 1');
+  expect(await restoreWarnings(first, 'a 1')).toEqual([]);
   await patch(first, '/tasks/a', { id: 'b' });
 
   await until(
@@ -74,6 +80,30 @@ test('every member of a cluster lists the same versions of a shared task, with w
   expect(await limitsOf(second, 'b')).toBe('3:1 2:2 1:1');
   expect(await versionsOf(second, 'b')).toEqual(await versionsOf(first, 'b'));
   expect(await run(second, 'versions b')).toMatch(/^Version +Saved +By\n3 .* test\n2 .*\n1 .*\n$/);
+});
+
+test('a restore of a task that is not shared names the members that keep another version', async () => {
+  const folders = [await members.folder(), await members.folder()];
+  const [, other] = await Promise.all(folders.map((folder) => members.start(folder)));
+  const [first, second] = folders.map(({ api }) => api);
+  await first.post('/cluster/members', { rpc: `127.0.0.1:${folders[1].ports.rpc}` });
+  const save = async (api) => {
+    await api.define({ id: 'a', script: script(1) });
+    await patch(api, '/tasks/a', { script: script(2) });
+  };
+
+  await save(first);
+  expect(await restoreWarnings(first, 'a 1')).toEqual([]);
+
+  await save(second);
+  const keepsAnother = expect.stringContaining(`${new URL(second.url).port} keeps another version`);
+  expect(await restoreWarnings(first, 'a 3')).toEqual([expect.stringContaining('nothing was changed'), keepsAnother]);
+  expect(await restoreWarnings(first, 'a 2')).toEqual([]);
+  expect(await restoreWarnings(first, 'a 1')).toEqual([keepsAnother]);
+  expect(await limitsOf(second)).toBe('2:2 1:1');
+
+  await other.end('SIGKILL');
+  expect(await restoreWarnings(first, 'a 2')).toEqual([expect.stringContaining('it is unknown which version of a')]);
 });
 
 test('a file in the [load] folder makes versions too', async () => {
@@ -145,11 +175,7 @@ test('a restore names the open alerts that it leaves behind, and ends none', asy
     },
     (ids) => ids.length === 2,
   );
-  const warningsOf = async (number: number) => {
-    vi.mocked(warn).mockClear();
-    await run(api, `restore a ${number}`);
-    return vi.mocked(warn).mock.calls.flat();
-  };
+  const warningsOf = (number: number) => restoreWarnings(api, `a ${number}`);
 
   expect(await warningsOf(3)).toEqual([]);
   expect(await warningsOf(1)).toEqual([
