@@ -11,6 +11,7 @@ test('the palette opens the manual, and its links and pictures work', async ({ f
   const manual = page.getByRole('dialog', { name: 'Manual' });
   await manual.getByRole('link', { name: '[[slack]]' }).click();
   await expect(manual.getByRole('heading', { name: '[[slack]]' })).toBeInViewport();
+  await expect(manual.locator('[aria-current=page]')).toBeInViewport();
   await manual.getByRole('button', { name: 'Back', exact: true }).click();
   await expect(manual.getByRole('link', { name: '[[slack]]' })).toBeInViewport();
   expect(page.url()).toBe(address);

@@ -99,6 +99,11 @@ function renderPage({ path, sections }: Page): ReactNode {
   ));
 }
 
+/** The list is several screens long, and a link or the palette may open any page. */
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView?.({ block: 'nearest' });
+}
+
 function Contents({ current, children }: { readonly current: Page; readonly children: ReactNode }): ReactElement {
   const [query, setQuery] = useState('');
   const matches = query.trim() === '' ? null : search(query);
@@ -124,6 +129,7 @@ function Contents({ current, children }: { readonly current: Page; readonly chil
               {listed.map(({ path, title }) => (
                 <button
                   key={path}
+                  ref={path === current.path ? bringIntoView : undefined}
                   data-place={path}
                   aria-current={path === current.path ? 'page' : undefined}
                   className={classes(row, path === current.path && 'bg-press')}

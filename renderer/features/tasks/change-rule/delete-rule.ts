@@ -53,10 +53,11 @@ export function deletionDialogue(
     if (hasNothingToAsk) return nothingChosen;
 
     const withHandler = plan.leaving.length === 0 ? '' : ` and its handler ${handlerNames(plan.leaving)}`;
+    const deletion = `This deletes the task ${id}${withHandler}.${describeKeptAddresses(plan.leaving)}`;
 
     return chooseAboutAlerts(cluster, plan, {
       title: `Delete ${name}?`,
-      text: `This deletes the task ${id}${withHandler}.${describeKeptAddresses(plan.leaving)} ${warning}`.trim(),
+      text: [deletion, warning, introduceAlerts(plan)].filter(Boolean).join(' '),
       action: 'Delete',
       effects: { end: endEffect, keep: keepEffectOfDeletion(plan) },
       usual: 'end',
@@ -64,6 +65,13 @@ export function deletionDialogue(
   };
 
   return { ask, isDestructive: isOnlyTask };
+}
+
+/** The other alerts have sentences of their own in the question. */
+function introduceAlerts({ alerts }: RulePlan): string {
+  const count = alerts.filter(({ canClear }) => canClear).length;
+  if (count === 0) return '';
+  return count === 1 ? 'This alert is still open:' : 'These alerts are still open:';
 }
 
 /** A workspace is a member's setting, which other rules may use, and whose secret *Undo* could not restore. */

@@ -90,7 +90,9 @@ test('production preselects no answer, and asks for its name once for all steps'
   const { press, askToDelete, steps } = await firingRule('remote-well');
   await askToDelete();
   await press('Delete');
-  expect(question()).toContain('This deletes the task cpu_high and its handler rule-cpu_high.');
+  expect(question()).toContain(
+    'This deletes the task cpu_high and its handler rule-cpu_high. This alert is still open:',
+  );
 
   await press('End it');
   await press('Delete');
