@@ -1,7 +1,12 @@
 /** Two rules share a topic and an alert ID. Each has its own receiver, and a third receiver hears both. */
 import { expect, test } from 'vitest';
-import { createTask } from '../../member/api/routes/tasks.ts';
-import { createHandler } from '../../member/api/routes/topics.ts';
+import { OpenAlerts } from '../../electron/deploy/checks/open-alerts.ts';
+import { readMembers } from '../../electron/deploy/checks/run-checks.ts';
+import { projectChanges } from '../../electron/deploy/folder/project-changes.ts';
+import { Outlines } from '../../electron/deploy/routes/outlines.ts';
+import { listFiring } from '../../member/api/routes/alerts.ts';
+import { createTask, deleteTask } from '../../member/api/routes/tasks.ts';
+import { clearEvent, createHandler } from '../../member/api/routes/topics.ts';
 import { openEngine } from './engine.ts';
 import { changes, taskOf } from './rules.ts';
 
@@ -73,3 +78,110 @@ test.for(placements.map((placement) => [placement]))(
     expect(told().slice(0, 2)).toEqual([story, story]);
   },
 );
+
+const shapes = [
+  [1, false],
+  [3, true],
+];
+/** `jobs` pages first, so the topic lists the ID under `other`. */
+const cases = shapes.flatMap((shape) => ids.map((id) => [shape, id]));
+const hostOf = { jobs: 'a', other: 'b' };
+const partnerOf = { jobs: 'other', other: 'jobs' };
+/** What `told` returns, given the story of this rule's receiver, its partner's and that of both. */
+const stories = (id, own, partners, both) => (id === 'jobs' ? [own, partners, both] : [partners, own, both]);
+
+async function bothFiring(shape, topic?: string) {
+  const opened = await withHandlers(shape, topic);
+  const { site, send, members } = opened;
+  for (const id of ids) for (const member of members) await send(createTask(watching(id, hostOf[id])), member);
+  await site.pass(5_000);
+
+  for (const id of ids) {
+    site.fail(hostOf[id]);
+    await site.pass(4_000);
+  }
+  expect(opened.told()).toEqual(['C', 'C', 'CC']);
+  return opened;
+}
+
+/** Only the receiver of `id` has its OK, until the other rule recovers. */
+async function expectOnlyOwnOk({ site, send, told }, id) {
+  await site.pass(30_000);
+  expect(told()).toEqual(stories(id, 'CO', 'C', 'CC'));
+  const { alerts } = await send(listFiring);
+  expect(new Set(alerts.map(({ task }) => task))).toEqual(new Set([partnerOf[id]]));
+
+  site.recover(hostOf[partnerOf[id]]);
+  await site.pass(15_000);
+  expect(told()).toEqual(['CO', 'CO', 'CCOO']);
+  expect((await send(listFiring)).alerts).toEqual([]);
+}
+
+test.for(cases.flatMap((one) => ['ops', 'next'].map((topic) => [...one, topic])))(
+  "deleting a rule and ending its alert gives only that rule's receiver an OK (%j, %s, %s)",
+  async ([shape, id, topic]) => {
+    const opened = await bothFiring(shape, topic);
+    expect(await opened.change({ id, topics: ['ops'], kind: 'delete' })).toMatchObject({ failures: [], left: [] });
+    await expectOnlyOwnOk(opened, id);
+  },
+);
+
+test.for(cases)('so does a project that drops the rule, and clears its alerts (%j, %s)', async ([shape, id]) => {
+  const opened = await bothFiring(shape);
+  const { site, send } = opened;
+  const members = (await site.finish(readMembers([{ name: site.names[0], api: site.client(site.names[0]) }]))).value;
+  const planned = projectChanges([], members, { isVersion1: false, removals: [{ kind: 'task', id }] });
+  const open = new OpenAlerts(members, new Outlines());
+  const warned = await site.finish(open.addWarnings(planned));
+  expect(JSON.stringify(warned.value)).toContain('nothing can end these open alerts: site in ops');
+
+  const steps = planned.flatMap((change) => change.steps);
+  const earlier = await site.finish(open.readBefore(steps));
+  await send(deleteTask(id));
+  await site.pass(2_000);
+  const settling = { steps, isBack: false, earlier, clears: true, leaving: [], clock: site };
+  expect(await site.finish(open.settle(settling))).toMatchObject({ lacksOk: false, failure: null });
+  await expectOnlyOwnOk(opened, id);
+});
+
+test.for(cases)(
+  'a rule that is disabled with its alert ended pages again when enabled (%j, %s)',
+  async ([shape, id]) => {
+    const { site, change, told } = await bothFiring(shape);
+    const partner = partnerOf[id];
+    expect(await change({ id, topics: ['ops'], kind: 'disable' })).toMatchObject({ failures: [], left: [] });
+    await site.pass(10_000);
+
+    // The other rule's restart must not take that clear for its own. Its next fault then hides the clear.
+    for (const kind of ['disable', 'enable']) await change({ id: partner, topics: ['ops'], kind }, 'keep');
+    await site.pass(2_000);
+    expect(told().slice(0, 2)).toEqual(stories(id, 'CO', 'C').slice(0, 2));
+    site.recover(hostOf[partner]);
+    await site.pass(10_000);
+    site.fail(hostOf[partner]);
+    await site.pass(5_000);
+
+    await change({ id, kind: 'enable' });
+    await site.pass(15_000);
+    expect(told().slice(0, 2)).toEqual(['COC', 'COC']);
+    expect(told()[2]).toMatch(/OCC$/);
+  },
+);
+
+test.for(cases)('a running rule that is cleared alone pages again, and ends no other (%j, %s)', async ([shape, id]) => {
+  const { site, send, told } = await bothFiring(shape);
+  await send(clearEvent('ops', 'site', { task: id }));
+  await site.pass(15_000);
+  expect(told().slice(0, 2)).toEqual(stories(id, 'COC', 'C').slice(0, 2));
+  expect(told()[2]).toMatch(/C$/);
+});
+
+test.for(shapes)("clearing the whole ID gives each rule's receiver its OK (%i, %s)", async (shape) => {
+  const { site, send, told } = await bothFiring(shape);
+  for (const id of ids) site.mute(hostOf[id]);
+  await site.pass(2_000);
+
+  await send(clearEvent('ops', 'site'));
+  await site.pass(2_000);
+  expect(told()).toEqual(['CO', 'CO', 'CCOO']);
+});

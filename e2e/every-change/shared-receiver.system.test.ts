@@ -1,10 +1,5 @@
 /** Two firing rules share an alert ID and a receiver. A change for one of them must not end the other's incident. */
 import { expect, test } from 'vitest';
-import { OpenAlerts } from '../../electron/deploy/checks/open-alerts.ts';
-import { readMembers } from '../../electron/deploy/checks/run-checks.ts';
-import { projectChanges } from '../../electron/deploy/folder/project-changes.ts';
-import { Outlines } from '../../electron/deploy/routes/outlines.ts';
-import { listFiring } from '../../member/api/routes/alerts.ts';
 import { createTask } from '../../member/api/routes/tasks.ts';
 import { clearEvent, createHandler, listHandlers } from '../../member/api/routes/topics.ts';
 import { openEngine } from './engine.ts';
@@ -95,27 +90,4 @@ test.for(shapes)('clearing the ID in both topics ends the incident (%i, %s)', as
   await send(clearEvent('others', 'site'));
   await site.pass(2_000);
   expect(told()).toBe('CO');
-});
-
-test.for(shapes)('deleting the rule that paged first names its alert, and ends no other (%i, %s)', async (shape) => {
-  const { site, send, plan, change } = await bothFiring(shape, 'ops', [ruleHandlerOf(first)]);
-  expect((await send(listFiring)).alerts).toMatchObject([
-    { task: 'other', 'other-tasks': [{ task: 'jobs', level: 'CRITICAL' }] },
-  ]);
-
-  const deletion = { id: 'jobs', topics: ['ops'], kind: 'delete' };
-  expect((await plan(deletion)).alerts).toMatchObject([{ id: 'site', sharedWith: 'other', canClear: false }]);
-
-  await change(deletion, 'end');
-  await site.pass(1_000);
-  expect((await send(listFiring)).alerts).toMatchObject([{ task: 'other', level: 'CRITICAL' }]);
-});
-
-test('a plan that prunes the rule that paged first names its alert too', async () => {
-  const { site } = await bothFiring([1, false], 'ops', [ruleHandlerOf(first)]);
-  const members = (await site.finish(readMembers([{ name: site.names[0], api: site.client(site.names[0]) }]))).value;
-  const changes = projectChanges([], members, { isVersion1: false, removals: [{ kind: 'task', id: 'jobs' }] });
-
-  const warned = await site.finish(new OpenAlerts(members, new Outlines()).addWarnings(changes));
-  expect(JSON.stringify(warned.value)).toContain('Another rule has these open alerts too');
 });

@@ -114,8 +114,8 @@ const ruleAlert = z.object({
   since: z.string().optional(),
   task: z.string().optional(),
   tags: z.record(z.string(), z.string()).optional(),
-  /** The task under which the topic lists this ID, if that is another. A clear would end its alert too. */
-  sharedWith: z.string().optional(),
+  /** Set if a task that is not being changed has this ID open too. A clear must then name each of these tasks. */
+  ownTasks: z.array(z.string()).optional(),
   /** True if it is silenced or acknowledged. */
   isQuiet: z.boolean().optional(),
   /** The members that list it. */

@@ -11,9 +11,6 @@ export function ofOtherTasks<Alert extends Pick<FiringAlert, 'topic' | 'other-ta
   return (alert['other-tasks'] ?? []).map((other) => ({ ...alert, ...other }));
 }
 
-/** What a change can't settle, because a clear would end the other rule's alert too. */
-export const sharedIdAdvice = 'If a receiver gets only this rule’s alerts, end them there.';
-
 export const severity = { INFO: 1, WARNING: 2, CRITICAL: 3 } as const;
 
 export type FiringLevel = FiringAlert['level'];

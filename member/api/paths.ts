@@ -40,6 +40,8 @@ export const effectiveConfigPath = '/config/effective';
 export const loginPath = '/login';
 export const historyPath = '/alerts/history';
 export const summaryPath = '/alerts/history/summary';
+/** A path of its own, because an earlier server would ignore a parameter of `eventPath`, and clear every task's alert. */
+export const taskAlertPath = '/alerts/task-alert';
 export const sendAgainPath = '/alerts/send-again';
 
 export const taskPath = (id: string): string => `${tasksPath}/${encodeURIComponent(id)}`;

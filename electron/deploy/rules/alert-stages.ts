@@ -57,12 +57,15 @@ export async function fetchRuleAlerts(
     if (!list.ok) unknown ??= { member, message: failureCause(list.error) };
 
     for (const listed of list.ok ? list.value : []) {
-      const alert = [listed, ...ofOtherTasks(listed)].find(isOfRule);
+      const all = [listed, ...ofOtherTasks(listed)];
+      const own = all.filter(isOfRule);
+      const [alert] = own;
       if (alert === undefined) continue;
 
       const key = firingKey(alert);
-      const { members = [], canClear = true } = alerts.get(key) ?? {};
-      const found = ruleAlertOf(alert, listed.task);
+      const { members = [], canClear = true, ownTasks: known } = alerts.get(key) ?? {};
+      const ownTasks = own.length < all.length ? [...new Set(own.flatMap(({ task }) => task ?? []))] : known;
+      const found = { ...ruleAlertOf(alert), ...(ownTasks && { ownTasks }) };
       alerts.set(key, { ...found, members: [...members, member], canClear: canClear && found.canClear });
     }
   }
@@ -73,11 +76,9 @@ type ListedAlert = OpenAlert &
   Pick<RuleAlert, 'level' | 'since'> &
   Pick<FiringAlert, 'silence' | 'acknowledgement' | 'other-tasks'>;
 
-function ruleAlertOf(alert: ListedAlert, listedTask: string | undefined): Omit<RuleAlert, 'members'> {
+function ruleAlertOf(alert: ListedAlert): Omit<RuleAlert, 'members'> {
   const { topic, id, level, task, tags, since } = alert;
   const facts = { topic, id, level, task, tags, since };
-  if (task !== listedTask) return { ...facts, sharedWith: listedTask, canClear: false };
-
   const isQuiet = alert.silence !== undefined || alert.acknowledgement !== undefined;
   return { ...facts, ...(isQuiet && { isQuiet }), canClear: task !== undefined };
 }
@@ -124,7 +125,15 @@ interface ClearOptions {
 export function clearStages(alerts: readonly RuleAlert[], { reasonFor, prepare }: ClearOptions): readonly Stage[] {
   if (alerts.length === 0) return [];
 
-  const wordsFor = (alert: RuleAlert) => [['clear', '-reason', reasonFor(alert), ...operands(alert.topic, alert.id)]];
+  const tasksOf = ({ ownTasks }: RuleAlert) => ownTasks ?? [undefined];
+  const commandFor = (alert: RuleAlert, task: string | undefined) => [
+    'clear',
+    ...(task === undefined ? [] : ['-task', task]),
+    '-reason',
+    reasonFor(alert),
+    ...operands(alert.topic, alert.id),
+  ];
+  const wordsFor = (alert: RuleAlert) => tasksOf(alert).map((task) => commandFor(alert, task));
   const commands = alerts.flatMap((alert) =>
     alert.members.map((member) => ({ member, words: wordsFor(alert), when: 'end' as const, alert: firingKey(alert) })),
   );
@@ -142,9 +151,10 @@ export function clearStages(alerts: readonly RuleAlert[], { reasonFor, prepare }
       for (const copies of [firstCopies, otherCopies]) {
         if (copies === otherCopies) await awaitCleared(run.cluster, copies);
 
-        for (const { alert, member } of copies) {
-          const request = clearEvent(alert.topic, alert.id, { reason: reasonFor(alert) });
-          const answer = await run.cluster.api(member).send(request, { commands: wordsFor(alert) });
+        const requests = copies.flatMap((copy) => tasksOf(copy.alert).map((task) => ({ ...copy, task })));
+        for (const { alert, member, task } of requests) {
+          const request = clearEvent(alert.topic, alert.id, { reason: reasonFor(alert), task });
+          const answer = await run.cluster.api(member).send(request, { commands: [commandFor(alert, task)] });
           if (!answer.ok) return [{ member, message: failureCause(answer.error) }];
         }
       }

@@ -106,6 +106,8 @@ export interface Publication {
   readonly isStateOnly: boolean;
   /** True for the OK of an alert that a person has cleared. Its task then forgets the group (rule D35). */
   readonly isCleared: boolean;
+  /** Set if the clear leaves the ID's other tasks open. Its OK then waits for them, as a recovery does (rule D54). */
+  readonly isOfOneTask?: boolean;
   /** Set if this is the alert of a `group` handler. */
   readonly roster?: Roster | null;
 }

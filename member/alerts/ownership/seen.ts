@@ -136,6 +136,23 @@ export function otherShownSources(
   return [...published, ...held.filter(({ level }) => level !== 'OK')];
 }
 
+/** Every source that has this ID open, with the levels that are held back. */
+export function openSources(state: OwnershipState, id: string, event: string): readonly SeenState[] {
+  const topic = state.topics.get(id);
+  const last = topic && shownState(state, topic, event);
+  if (topic === undefined || last === undefined) return none;
+  return [last, ...otherShownSources(state, topic, event, last)].filter(({ level }) => level !== 'OK');
+}
+
+/** Like `shownAlert`. With a `task`, it is that task's open alert, even if the topic shows another one's. */
+export function shownFor(
+  state: OwnershipState,
+  alert: Pick<Publication, 'topic' | 'event'> & { readonly task?: string | undefined },
+): SeenState | undefined {
+  if (alert.task === undefined) return shownAlert(state, alert);
+  return openSources(state, alert.topic, alert.event).find(({ origin }) => origin?.task === alert.task);
+}
+
 /** The IDs in a topic of which some source's stored, pending or held level may not be OK. */
 export function possiblyOpen(state: OwnershipState, id: string): Set<string> {
   const ids = new Set(undeliveredIds(state, id));

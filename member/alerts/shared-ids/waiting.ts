@@ -13,7 +13,9 @@
  * A rule *holds* an ID if it has published WARNING or CRITICAL for it, the handler's `match` selects that, and the rule
  * still runs, finds the fault and isn't silenced. Handlers with the same kind and options are one receiver.
  *
- * A clear waits only for another task in another topic, which the clear doesn't reach and which wouldn't page again. The
+ * A clear for one task waits as that task's recovery would.
+ *
+ * Any other clear waits only for another task in another topic, which it doesn't reach and which wouldn't page again. The
  * topic's other handlers don't wait, because they may belong to that rule alone. Chats, mail, Alerta and handlers with
  * templates usually get the OK at once, because they keep the rules apart. The wait ends in one of four ways:
  *
@@ -22,7 +24,7 @@
  *   incident.
  * - After five seconds without a holder, it is sent, even by a deleted handler. An incident that nothing can end would
  *   swallow later pages.
- * - With a clear, or a later event of its own rule, it is dropped.
+ * - With a clear of the whole ID, or a later event of its own rule, it is dropped.
  */
 import type { Delivery, HandlerQueue } from '../delivery/delivery.ts';
 import { waitingOksOf } from '../delivery/waiting-oks.ts';
@@ -53,10 +55,11 @@ export function waitForHolder(context: StepContext<OwnershipState>, queue: Handl
   const { state } = context;
   const { spec, isInline, prepared } = queue;
   const { key, publication, previousLevel, backlog } = due;
-  const { event, level, task, isCleared } = publication;
+  const { event, level, task } = publication;
   if (level !== 'OK' || task === '' || prepared.effect.kind !== 'send') return undefined;
 
   const feeds = feedsOf(state, spec, event);
+  const isCleared = clearsWholeId(publication);
   const holder = isCleared ? holderElsewhere(state, feeds, publication) : holdingTask(state, queue, feeds, due);
   if (holder !== undefined && !endsWholeId(spec, publication)) return undefined;
 
@@ -97,8 +100,12 @@ function endEarlierWaits(
 
     endWait(context, earlier);
     // The receiver may keep the rules apart, or refuse one of the OKs.
-    if (isOtherRules && !ok.isCleared) sendWaited(context, earlier);
+    if (isOtherRules && !clearsWholeId(ok)) sendWaited(context, earlier);
   }
+}
+
+function clearsWholeId({ isCleared, isOfOneTask }: Publication): boolean {
+  return isCleared && isOfOneTask !== true;
 }
 
 function holderElsewhere(state: OwnershipState, feeds: readonly Feed[], clear: Publication): string | undefined {

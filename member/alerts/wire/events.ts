@@ -67,6 +67,7 @@ export function toWirePublication(publication: Publication): WirePublication {
     series: publication.series.map(toWireSeries),
     fields: mapValues(publication.fields, toWireValue),
   };
+  if (publication.isOfOneTask === true) Object.assign(wire, { isOfOneTask: true });
   if (publication.tested !== undefined) return Object.assign(wire, { tested: publication.tested });
 
   return publication.roster ? { ...wire, roster: publication.roster } : wire;
@@ -104,6 +105,7 @@ export function fromWirePublication(wire: WirePublication, provenance?: Provenan
     series: wire.series.map(fromWireSeries),
     fields: mapValues(wire.fields, (value) => fromWireValue(value) ?? null),
   };
+  if (wire.isOfOneTask === true) Object.assign(publication, { isOfOneTask: true });
   if (wire.tested?.length) return Object.assign(publication, { tested: wire.tested });
 
   return wire.roster ? { ...publication, roster: wire.roster } : publication;

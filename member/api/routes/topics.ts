@@ -1,7 +1,15 @@
 /** The routes for topics, their events and their handlers (http-api.md#alert-topics). */
 import { z } from 'zod';
 import { handlerChecksPath } from '../handler-check.ts';
-import { eventPath, handlerPath, handlersPath, handlerTestsPath, topicPath, topicsPath } from '../paths.ts';
+import {
+  eventPath,
+  handlerPath,
+  handlersPath,
+  handlerTestsPath,
+  taskAlertPath,
+  topicPath,
+  topicsPath,
+} from '../paths.ts';
 import { answeredWith, change, read, readItem, withQuery } from './route.ts';
 
 export const topicBody = z.object({
@@ -37,10 +45,13 @@ interface Clearing {
   readonly author?: string | undefined;
   /** Continues "it was cleared by hand, because" in the OK's message. */
   readonly reason?: string | undefined;
+  /** If it is set, other tasks with the ID stay open. */
+  readonly task?: string | undefined;
 }
 
 /** Ends an alert, so that its handlers get OK. */
-export function clearEvent(topic: string, id: string, { author, reason }: Clearing = {}) {
+export function clearEvent(topic: string, id: string, { author, reason, task }: Clearing = {}) {
+  if (task !== undefined) return change('DELETE', withQuery(taskAlertPath, { topic, id, task, author, reason }));
   return change('DELETE', withQuery(eventPath(topic, id), { author, reason }));
 }
 

@@ -26,6 +26,8 @@ export const bridgeRelease = '0.11.0';
 export const since = {
   /** Each member has a subscription of its own. An older member would recreate the shared one, and page for itself. */
   ownSubscriptions: 12,
+  /** One task's alert can be cleared alone. An older owner would send its OK while another task has the ID open. */
+  taskClears: 12,
 } as const;
 
 const releases: Readonly<Record<number, string>> = {

@@ -1,7 +1,7 @@
 /** `ack` and `clear`, which do what the keys A and Delete do in the window's Firing screen. */
 import { userInfo } from 'node:os';
 import { isWorthAcknowledging, outlookText, willSend } from '../../api/group-outlook-text.ts';
-import { acknowledgementsPath, basePath, eventPath, firingPath, clusterPath } from '../../api/paths.ts';
+import { acknowledgementsPath, basePath, eventPath, firingPath, clusterPath, taskAlertPath } from '../../api/paths.ts';
 import type { ClusterBody } from '../../api/routes/cluster.ts';
 import type { GroupOutlook } from '../../api/silences.ts';
 import { option } from '../../base/commands/command-help.ts';
@@ -46,6 +46,7 @@ export const ack: Command = {
 };
 
 const clearOptions = [
+  option('task', 'NAME', 'ends only this task’s alert, if other tasks have the same ID'),
   option('reason', 'TEXT', 'continues "it was cleared by hand, because" in the OK, which adds that the fault may last'),
   authorOption,
 ];
@@ -126,9 +127,12 @@ async function firingOn(connection: Connection): Promise<readonly JsonObject[]> 
 
 async function clearOn(connection: Connection, alerts: readonly JsonObject[], flags: ParsedFlags): Promise<void> {
   for (const alert of alerts) {
-    const path = eventPath(textOf(alert, 'topic'), textOf(alert, 'id'));
-    const reason = flags.text.get('reason');
-    await connection.json('DELETE', path, { query: { author: authorOf(flags), ...(reason && { reason }) } });
+    const [topic, id] = [textOf(alert, 'topic'), textOf(alert, 'id')];
+    const [reason, task] = [flags.text.get('reason'), flags.text.get('task')];
+    const query = { author: authorOf(flags), ...(reason && { reason }) };
+
+    if (task === undefined) await connection.json('DELETE', eventPath(topic, id), { query });
+    else await connection.json('DELETE', taskAlertPath, { query: { ...query, topic, id, task } });
   }
 }
 

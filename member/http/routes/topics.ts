@@ -3,7 +3,7 @@ import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { Person } from '../../alerts/model/notes.ts';
 import { levels, type Level } from '../../alerts/model/publication.ts';
 import type { EventState } from '../../alerts/model/register.ts';
-import { basePath } from '../../api/paths.ts';
+import { taskAlertPath, basePath } from '../../api/paths.ts';
 import type { Sent, SentFields } from '../../api/routes/route.ts';
 import type { eventBody, eventList, handlerBody, handlerList, topicBody, topicList } from '../../api/routes/topics.ts';
 import { byteOrder } from '../../base/go/byte-order.ts';
@@ -50,6 +50,11 @@ export interface TopicApi extends TopicHandlers {
     eventsInSteps(topic: string, minLevel: Level): Steps<readonly (ShownState & { readonly id: string })[] | undefined>;
     event(topic: string, event: string): ShownState | undefined;
     clear(topic: string, event: string, person: Person, reason?: string): Promise<void>;
+    clearTask(
+      alert: { readonly topic: string; readonly event: string; readonly task: string },
+      person: Person,
+      reason?: string,
+    ): Promise<Result<void, string>>;
     delete(topic: string): void;
   };
 }
@@ -73,6 +78,7 @@ export function topicRoutes(api: TopicApi): readonly Route[] {
       pattern: below,
       handle: (exchange) => remove(readTopicPath(exchange.uri), api, exchange),
     },
+    { method: 'DELETE', pattern: basePath + taskAlertPath, handle: (exchange) => clearTask(exchange, api) },
     { method: 'OPTIONS', pattern: below, handle: () => noContent },
   ];
 }
@@ -167,6 +173,16 @@ async function remove({ topic, part, id }: TopicPath, api: TopicApi, exchange: E
   if (part === 'event') await api.topics.clear(topic, id, personOf(exchange), reasonOf(exchange));
   else api.topics.delete(topic);
   return noContent;
+}
+
+async function clearTask(exchange: Exchange, api: TopicApi): Promise<PlainReply> {
+  const { query } = exchange;
+  const missing = ['topic', 'id', 'task'].find((name) => query.get(name) === '');
+  if (missing !== undefined) return failure(400, `the parameter ${missing} is missing; give topic, id and task`);
+
+  const alert = { topic: query.get('topic'), event: query.get('id'), task: query.get('task') };
+  const cleared = await api.topics.clearTask(alert, personOf(exchange), reasonOf(exchange));
+  return cleared.ok ? noContent : failure(409, cleared.error);
 }
 
 /** The reason becomes part of a message, so it is kept short and on one line. */

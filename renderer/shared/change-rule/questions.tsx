@@ -2,7 +2,7 @@
 import { Fragment, useState, type ComponentProps, type ReactElement } from 'react';
 import { create } from 'zustand';
 import type { RuleAlert, RuleChoice } from '../../../electron/contract/rule-change.ts';
-import { firingKey, sharedIdAdvice } from '../../../member/api/firing-account.ts';
+import { firingKey } from '../../../member/api/firing-account.ts';
 import { useIsLab } from '../app/lab-context.tsx';
 import { useSession } from '../app/session.ts';
 import { Button } from '../../ui/button.tsx';
@@ -74,8 +74,7 @@ function AlertsDialog({
   const [choice, setChoice] = useState(useIsLab() ? usual : null);
 
   const clearable = alerts.filter(({ canClear }) => canClear);
-  const shared = alerts.filter(({ sharedWith }) => sharedWith !== undefined);
-  const others = alerts.filter(({ canClear, sharedWith }) => !canClear && sharedWith === undefined);
+  const others = alerts.filter(({ canClear }) => !canClear);
 
   // Null while the user has yet to choose.
   const result = clearable.length === 0 ? 'none' : choice;
@@ -111,12 +110,6 @@ function AlertsDialog({
                 </label>
               ))}
             </div>
-          </>
-        )}
-        {shared.length > 0 && (
-          <>
-            <p>Another rule has these open alerts too, and only it can end them. {sharedIdAdvice}</p>
-            <AlertList label="Alerts that another rule has too" alerts={shared} />
           </>
         )}
         {others.length > 0 && (

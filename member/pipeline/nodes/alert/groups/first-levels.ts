@@ -41,8 +41,21 @@ export function resumeSaved(scope: AlertScope, state: AlertState, saved: SavedAl
   // Good data would never reach a repeat that has followed a wrong clock.
   if (published.sentNs > clock.wallNs() + farNs) published.usePlace(published.sentNs);
 
-  const clears = stored.flatMap((event) => (event?.origin?.isCleared === true ? (event.placeNs ?? event.timeNs) : []));
+  const clears = ownEvents(scope, state, stored).flatMap((event) =>
+    event?.origin?.isCleared === true ? (event.placeNs ?? event.timeNs) : [],
+  );
   return clears.findLast((clearNs) => clearNs > published.placeNs);
+}
+
+/** If a topic's last event is another task's, the node's own last one counts. That task's clear doesn't end an alert of this one (rule D54). */
+function ownEvents(scope: AlertScope, state: AlertState, stored: readonly StoredEvent[]): readonly StoredEvent[] {
+  const { live, taskId } = scope.context.environment;
+  const last = scope.topics.topic === '' ? undefined : stored.at(-1);
+  if (!last?.origin || last.origin.task === taskId) return stored;
+
+  const own = live?.topics.head({ ...sourceOf(scope, state), name: state.identity.name }, 0);
+  const decides = own?.origin?.task === taskId && (own.level !== 'OK' || own.origin.isCleared);
+  return decides ? stored.with(-1, own) : stored;
 }
 
 /** The level that the handlers of the node's present topics have. If that is below the saved one, the alert is sent again. */
