@@ -6,9 +6,9 @@ import type { Delivery } from '../sim-receiver.ts';
 import { delayPerMemberMs } from '../task-cluster.ts';
 import type { Action, Plan } from './plan.ts';
 import type { Outcome } from './play.ts';
-import { hosts, idOf } from './scripts.ts';
+import { hosts, idOf, twinTasks } from './scripts.ts';
 
-const tasks = ['twinM', 'twinP'] as const;
+export const ownHandlers = twinTasks.map((task) => `alerts/${task}`);
 const handlers = ['alerts/post', 'alerts/changed', 'alerts/pager'];
 
 /** `canSend` says whether some owner can reach the receiver in that second. */
@@ -27,6 +27,16 @@ export function checkSharedIds(plan: Plan, outcome: Outcome, canSend: (second: n
       const at = (falseOk.atMs / 1000).toFixed(1);
       return [`${handler} ${id} keeps the OK of ${falseOk.event.task} from ${at} while the other task's fault lasts`];
     });
+  });
+}
+
+/** Once a deleted task's alerts have been ended, its own receiver must have no incident left. */
+export function checkOwnHandlers({ actions }: Plan, { judged }: Outcome): readonly string[] {
+  const ended = [...actions.values()].flatMap((action) => (action.kind === 'clear-task' ? action.task : []));
+  return ended.flatMap((task) => {
+    const told = judged.filter(({ handler }) => handler === `alerts/${task}`);
+    const levels = new Map(told.map(({ event }) => [event.id, event.level]));
+    return [...levels].flatMap(([id, level]) => (level === 'OK' ? [] : `alerts/${task} ${id} stays ${level}`));
   });
 }
 
@@ -53,7 +63,7 @@ function findLastingFalseOk(
       findings.length > 0 &&
       findings.every((alerts) => alerts.has(`${task} ${last?.event.id}`));
 
-    const isFalse = last?.event.level === 'OK' && tasks.some(holds) && canSend(second);
+    const isFalse = last?.event.level === 'OK' && twinTasks.some(holds) && canSend(second);
     falseForMs = isFalse ? falseForMs + 1000 : 0;
     if (falseForMs > 3 * delayPerMemberMs) return last;
   }

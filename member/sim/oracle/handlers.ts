@@ -1,6 +1,7 @@
 /** The handlers of the oracle's runs, besides `alerts/post`, which gets every event. */
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import type { Plan } from './plan.ts';
+import { twinTasks } from './scripts.ts';
 
 /** The tasks whose alerts are grouped by host. More would keep the groups open all the time. */
 export const groupedTasks = ['changes', 'sparse', 'twinM', 'twinP'] as const;
@@ -27,6 +28,7 @@ export function handlersOf(plan: Plan): readonly HandlerSpec[] {
     ...(hasPager
       ? [{ ...post('alerts', 'pager', 'level() == CRITICAL'), options: { url: 'pager', 'until-ok': true } }]
       : []),
+    ...(plan.hasOwnHandlers === true ? twinTasks.map((task) => post('alerts', task, `taskName() == '${task}'`)) : []),
     // It only gets what is sent again.
     ...([...actions.values()].some(({ kind }) => kind === 'send-again') ? [post('alerts', 'again', 'FALSE')] : []),
     ...(obstacle === undefined ? [] : [{ ...post('alerts', 'refusing'), options: { url: 'http://refusing' } }]),

@@ -10,8 +10,9 @@ import type { TaskRunReport } from '../task-run.ts';
 import { checkDerived } from './check-derived.ts';
 import { checkHistory } from './check-history.ts';
 import { checkSaves } from './check-saves.ts';
-import { checkSharedIds } from './check-shared-id.ts';
-import { drawFleetPlan, soundValue } from './fleet.ts';
+import { checkOwnHandlers, checkSharedIds, ownHandlers } from './check-shared-id.ts';
+import { soundValue } from './fleet.ts';
+import { drawOraclePlan } from './own-handlers.ts';
 import { outages, type Action, type Plan } from './plan.ts';
 import { play, type Outcome } from './play.ts';
 import { scriptHandler } from './script-handlers.ts';
@@ -37,7 +38,13 @@ type Check = (story: Story, run: Run) => string | undefined;
 
 const unfiltered: ReadonlySet<string> = new Set(['alerts/post', scriptHandler]);
 const pager = 'alerts/pager';
-const judged: ReadonlySet<string> = new Set([...unfiltered, 'alerts/changed', 'alerts/critical', pager]);
+const judged: ReadonlySet<string> = new Set([
+  ...unfiltered,
+  ...ownHandlers,
+  'alerts/changed',
+  'alerts/critical',
+  pager,
+]);
 const isShared = (task: string): boolean => task.startsWith('twin');
 const holdingActions: ReadonlySet<Action['kind']> = new Set(['silence', 'acknowledge']);
 
@@ -52,7 +59,7 @@ const serious = '(serious)';
 export const isSerious = (violation: string): boolean => violation.includes(serious);
 
 export function runOracle(seed: number): Promise<TaskRunReport> {
-  return judgePlan(drawFleetPlan(seed));
+  return judgePlan(drawOraclePlan(seed));
 }
 
 export async function judgePlan(drawn: Plan): Promise<TaskRunReport> {
@@ -81,7 +88,9 @@ export async function judgePlan(drawn: Plan): Promise<TaskRunReport> {
 /** The standalone member is judged too, because it would share such a false OK. */
 function sharedIdProblems({ plan, cluster, reference }: Run): readonly string[] {
   const ofCluster = checkSharedIds(plan, cluster, (second) => canSend(plan, second));
-  const ofReference = checkSharedIds(plan, reference, () => true).map((problem) => `alone, ${problem}`);
+  // The cluster's own handlers are compared with these.
+  const alone = [...checkSharedIds(plan, reference, () => true), ...checkOwnHandlers(plan, reference)];
+  const ofReference = alone.map((problem) => `alone, ${problem}`);
   return [...ofCluster, ...ofReference].map((problem) => `${plan.faultLevel}: ${problem} ${serious}`);
 }
 

@@ -23,6 +23,8 @@ export interface Point {
 export type Action =
   | { readonly kind: 'silence' | 'acknowledge' | 'clear'; readonly host: Host }
   | { readonly kind: 'end-silences' }
+  /** Ends all alerts of this task, and no other's. */
+  | { readonly kind: 'clear-task'; readonly task: TaskName }
   | { readonly kind: 'send-again'; readonly host: Host; readonly member: number }
   /** With `share-tasks`, these two go to one member. */
   | { readonly kind: 'edit'; readonly task: TaskName; readonly limit: number; readonly member?: number }
@@ -104,6 +106,8 @@ export interface Plan {
   readonly hasGroup: boolean;
   /** True if a handler matches only CRITICAL, and has `until-ok`. */
   readonly hasPager: boolean;
+  /** True if each of the tasks that share their IDs has a handler that matches only its name. */
+  readonly hasOwnHandlers?: boolean;
   /** Just before this second, all members are switched off for hours. One of them returns later than the others. */
   readonly pauseAt: number | null;
   /** True if they sleep instead, so that their monotonic clocks miss those hours. */

@@ -40,8 +40,9 @@ export const commonTasks = [
   'batch',
   'deadman',
 ] as const;
-/** `twinM` and `twinP` share their alert IDs. */
-export const taskNames = [...commonTasks, 'sparse', 'twinM', 'twinP', 'held', 'errors', 'slow', 'slowErrors'] as const;
+/** These share their alert IDs. */
+export const twinTasks = ['twinM', 'twinP'] as const;
+export const taskNames = [...commonTasks, 'sparse', ...twinTasks, 'held', 'errors', 'slow', 'slowErrors'] as const;
 export type TaskName = (typeof taskNames)[number];
 
 export function scriptOf(task: TaskName, { stride, limit, hasSoundWindows, topic }: ScriptOptions): string {
