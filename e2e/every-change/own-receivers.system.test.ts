@@ -1,5 +1,5 @@
 /** Two rules share a topic and an alert ID. Each has its own receiver, and a third receiver hears both. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { OpenAlerts } from '../../electron/deploy/checks/open-alerts.ts';
 import { readMembers } from '../../electron/deploy/checks/run-checks.ts';
 import { projectChanges } from '../../electron/deploy/folder/project-changes.ts';
@@ -184,4 +184,15 @@ test.for(shapes)("clearing the whole ID gives each rule's receiver its OK (%i, %
   await send(clearEvent('ops', 'site'));
   await site.pass(2_000);
   expect(told()).toEqual(['CO', 'CO', 'CCOO']);
+});
+
+test("a cluster with an earlier member refuses to clear one task's alert", async () => {
+  const { site, told } = await bothFiring([3, true]);
+  const [name] = site.names;
+  vi.spyOn(site.world.members.get(name).member, 'clusterVersion').mockReturnValue(11);
+
+  const answer = await site.finish(site.client(name).send(clearEvent('ops', 'site', { task: 'jobs' })));
+  expect(answer.error).toMatchObject({ status: 409, message: expect.stringContaining('earlier version') });
+  await site.pass(10_000);
+  expect(told()).toEqual(['C', 'C', 'CC']);
 });

@@ -30,6 +30,7 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/kapacitor/v1/alerts/send-again': 'api',
   '/kapacitor/v1/alerts/silences': 'api',
   '/kapacitor/v1/alerts/silences/': 'api',
+  '/kapacitor/v1/alerts/task-alert': 'api',
   '/kapacitor/v1/alerts/topics': 'api',
   '/kapacitor/v1/alerts/topics/': 'api',
   '/kapacitor/v1/api/v2/tasks': 'api',
