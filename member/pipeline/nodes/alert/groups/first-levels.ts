@@ -47,7 +47,7 @@ export function resumeSaved(scope: AlertScope, state: AlertState, saved: SavedAl
   return clears.findLast((clearNs) => clearNs > published.placeNs);
 }
 
-/** If a topic's last event is another task's, the node's own last one counts. That task's clear doesn't end an alert of this one (rule D54). */
+/** Another task's last event must neither hide this node's clear, nor clear this node's open alert (rule D54). */
 function ownEvents(scope: AlertScope, state: AlertState, stored: readonly StoredEvent[]): readonly StoredEvent[] {
   const { live, taskId } = scope.context.environment;
   const last = scope.topics.topic === '' ? undefined : stored.at(-1);
@@ -55,7 +55,7 @@ function ownEvents(scope: AlertScope, state: AlertState, stored: readonly Stored
 
   const own = live?.topics.head({ ...sourceOf(scope, state), name: state.identity.name }, 0);
   const decides = own?.origin?.task === taskId && (own.level !== 'OK' || own.origin.isCleared);
-  return decides ? stored.with(-1, own) : stored;
+  return decides ? [...stored.slice(0, -1), own] : stored;
 }
 
 /** The level that the handlers of the node's present topics have. If that is below the saved one, the alert is sent again. */
