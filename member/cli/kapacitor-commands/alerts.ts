@@ -132,8 +132,14 @@ async function clearOn(connection: Connection, alerts: readonly JsonObject[], fl
     const query = { author: authorOf(flags), ...(reason && { reason }) };
 
     if (task === undefined) await connection.json('DELETE', eventPath(topic, id), { query });
-    else await connection.json('DELETE', taskAlertPath, { query: { ...query, topic, id, task } });
+    else await clearTaskOn(connection, { ...query, topic, id, task });
   }
+}
+
+async function clearTaskOn(connection: Connection, query: Readonly<Record<string, string>>): Promise<void> {
+  const reply = await connection.call({ method: 'DELETE', path: basePath + taskAlertPath, query });
+  if (reply.status === 404) throw failed('this server is too old for -task, so nothing was cleared');
+  connection.objectIn(reply, `DELETE ${taskAlertPath}`);
 }
 
 /** Each member keeps the alerts of its scripts' handlers for itself. */
