@@ -8,7 +8,7 @@ import type { DeliveryState } from '../delivery/state.ts';
 import type { EventCopy } from '../model/copy.ts';
 import { taskOfSource } from '../model/event-key.ts';
 import type { Publication } from '../model/publication.ts';
-import { receiverKey } from './holders.ts';
+import { receiverKey } from '../model/receiver-key.ts';
 
 type Keyed = Pick<EventCopy, 'publication' | 'provenance'>;
 

@@ -3,7 +3,8 @@
  * A handler may select only one of the rules, or stand in its script. It changes nothing.
  */
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
-import { feedsOf, isSelected, receiverKey } from '../../alerts/ownership/holders.ts';
+import { receiverKey } from '../../alerts/model/receiver-key.ts';
+import { feedsOf, isSelected } from '../../alerts/ownership/holders.ts';
 import { otherOpenSources, seenState, type SeenState } from '../../alerts/ownership/seen.ts';
 import type { OwnershipState } from '../../alerts/ownership/state.ts';
 import type { JoiningAlert } from '../../pipeline/ports/live-task.ts';

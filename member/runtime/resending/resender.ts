@@ -11,7 +11,7 @@
 import type { HandlerQueue } from '../../alerts/delivery/delivery.ts';
 import type { HandlerSpec } from '../../alerts/model/event.ts';
 import { feedOf } from '../../alerts/model/script-topic.ts';
-import { receiverKey } from '../../alerts/ownership/holders.ts';
+import { receiverKey } from '../../alerts/model/receiver-key.ts';
 import { canAnswer } from '../../alerts/peers/reachability.ts';
 import { eventState } from '../../alerts/queries.ts';
 import type { AlertsState } from '../../alerts/state.ts';
