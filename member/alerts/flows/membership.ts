@@ -18,6 +18,7 @@ import {
 } from '../peers/contact.ts';
 import { queueNote, tell } from '../peers/queues.ts';
 import { emptyOutbox, reassignOutbox, unacknowledgedBy } from '../publishing/outbox.ts';
+import { forgetSharedWaits } from '../shared-ids/copies.ts';
 import { recheckHeld } from '../silences/book.ts';
 import type { MembersView } from '../step/alerts-io.ts';
 import { setView, type StepContext } from '../step/state.ts';
@@ -102,6 +103,7 @@ function setAside(context: StepContext<OwnershipState>): void {
   const rows = takeSharedTopics(context);
   emptyOutbox(state, out);
   forgetSharedEvents(context);
+  forgetSharedWaits(context);
   forgetDeletions(context);
   state.timers.clear('sync');
   forgetPeers(state);

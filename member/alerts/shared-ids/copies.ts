@@ -39,6 +39,12 @@ export function endWait(context: StepContext<OwnershipState>, waiting: WaitingOk
   tell(context.state, waiting);
 }
 
+/** For a member that has left its cluster. It no longer knows the holders, and another member becomes the keeper. */
+export function forgetSharedWaits(context: StepContext<OwnershipState>): void {
+  for (const waiting of [...context.state.waitingOks.values()].flat())
+    if (waiting.isShared) forgetWaiting(context, waiting);
+}
+
 /** Call this when a peer asks for a sync. It loses its copies in a restart. */
 export function shareWaitingOks(state: OwnershipState, peer: Peer): void {
   for (const waiting of [...state.waitingOks.values()].flat())
