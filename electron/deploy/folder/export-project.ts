@@ -34,7 +34,7 @@ export interface ExportedTests {
   readonly files: readonly ProjectFile[];
 }
 
-const yaml = (value: object): string => stringify(value, { lineWidth: 0 });
+const yaml = (value: object): string => stringify(value, { lineWidth: 0, compat: 'yaml-1.1' });
 
 async function addTask(files: Files, task: TaskDefinition, notes: string[]): Promise<void> {
   const { hasUnsetVars } = await loadCompiler();

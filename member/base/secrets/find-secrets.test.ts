@@ -113,6 +113,9 @@ test.for([
   `${post}.exec('curl', '-H', 'Api-Key: hush')`,
   `${post}.exec('curl', '-H', 'PRIVATE-TOKEN: hush', '-H', 'Content-Type: text/plain')`,
   `${post}.exec('sh', '-c', 'notify --token hush --level high')`,
+  `${post}.exec('sh', '-c', 'notify --token "hush" --level "high"')`,
+  `${post}.exec('sh', '-c', 'curl -u bob:hush http://pager')`,
+  `var pager = 'a'\n${post}.exec('sh', '-c', 'notify --level ' + pager + ' --token hush')`,
 ])('still removes the key from %j', (script) => {
   expect(scriptWithoutSecrets(script)).toBe(script.replace('hush', 'removed'));
 });
@@ -125,6 +128,22 @@ test('removes a short key that a variable adds to the path of an address', () =>
 test("removes a login and all cookies from a program's arguments", () => {
   const args = ['-u', 'bob:hush', '-H', 'Cookie: a=b; sid=hush', '-u', 'root'];
   expect(valueWithoutSecrets('args', args)).toEqual(['-u', 'removed', '-H', 'Cookie: removed', '-u', 'root']);
+});
+
+test.for([
+  ['--password=', '?hush', ''],
+  ['--password=', '=hush', ''],
+  ['--password=', 'ab&hush', ''],
+  ['https://pager/?token=', '?hush', '&a=b'],
+  ["notify --password '", 'hush hush', "' -v"],
+  ['notify --password="', 'hush', '" -v'],
+])('removes an odd password from %s', ([before, password, after]) => {
+  expect(valueWithoutSecrets('args', [before + password + after])).toEqual([`${before}removed${after}`]);
+});
+
+test('removes a password that looks like a flag', () => {
+  const args = ['--password', '-Summer2024', '--token', '--quiet'];
+  expect(valueWithoutSecrets('args', args)).toEqual(['--password', 'removed', '--token', '--quiet']);
 });
 
 test("keeps a task's value for a variable that only names a field", () => {

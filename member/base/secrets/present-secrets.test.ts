@@ -53,7 +53,9 @@ test('pairs several new keys for one server only if their nodes have kept their 
   const inOrder = node('warn', keys.now) + node('info', keys.other);
 
   expect(withPresentSecrets(old, rule(2, inOrder)).value).toEqual(rule(1, inOrder));
-  expect(withPresentSecrets(old, rule(1, node('info', keys.other) + node('warn', keys.now))).error).toEqual(['line 5']);
+  expect(withPresentSecrets(old, rule(1, node('info', keys.other) + node('warn', keys.now))).error).toContain(
+    'no secret for line 5',
+  );
 });
 
 test.for([
@@ -61,10 +63,46 @@ test.for([
   ['sends to another server', places.header(keys.now).replace('hooks.example', 'new.example')],
   ['has two candidates', places.header(keys.now) + places.header(keys.other)],
 ])('names the line if the present version %s', ([, sending]) => {
-  expect(withPresentSecrets(rule(1, places.header(keys.old)), rule(2, sending)).error).toEqual(['line 5']);
+  expect(withPresentSecrets(rule(1, places.header(keys.old)), rule(2, sending)).error).toContain(
+    'no secret for line 5',
+  );
 });
 
 test('names a secret var that the present version lacks', () => {
   const old = rule(1, '', { token: { type: 'string', value: keys.old } });
-  expect(withPresentSecrets(old, rule(1, '')).error).toEqual(['the var token']);
+  expect(withPresentSecrets(old, rule(1, '')).error).toContain('no secret for the var token');
+});
+
+test.for([(key) => `var token = '${key}'`, (key) => `stream|alert()\n${places.path(key)}`])(
+  'takes no key from a comment, and keeps the old comments (%#)',
+  (line) => {
+    const texts = (script) => ({ script, vars: {} });
+    const present = texts(`// ${line(keys.old).replace('\n', '')}\n${line(keys.now)}`);
+
+    expect(withPresentSecrets(texts(`${line(keys.old)} // Ours`), present).value).toEqual(
+      texts(`${line(keys.now)} // Ours`),
+    );
+  },
+);
+
+test.for([
+  ['header', rule(2, places.header(keys.now)), 'line 5'],
+  ['parameter', rule(2, places.parameter(keys.now)), 'line 5'],
+  ['var', rule(2, ".post('https://hooks.example/a')", { token: { type: 'string', value: keys.now } }), 'the var token'],
+])('refuses to drop a %s that a receiver has got since', ([, present, place]) => {
+  const { error } = withPresentSecrets(rule(1, ".post('https://hooks.example/a')"), present);
+  expect(error).toBe(`this version would drop the secret that the rule now has in ${place}`);
+});
+
+test('drops a key together with its receiver', () => {
+  const old = rule(1, ".log('/tmp/a')");
+  expect(withPresentSecrets(old, rule(2, places.header(keys.now))).value).toEqual(old);
+});
+
+test("gives another path of the server no new key, but keeps one that hasn't changed", () => {
+  const old = rule(1, places.header(keys.old));
+  const moved = (key) => rule(2, places.header(key).replace('/a', '/b'));
+
+  expect(withPresentSecrets(old, moved(keys.now)).ok).toBe(false);
+  expect(withPresentSecrets(old, moved(keys.old)).value).toEqual(old);
 });

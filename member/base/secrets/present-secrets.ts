@@ -4,6 +4,7 @@
  */
 import { err, ok, type Result } from '../errors/result.ts';
 import { redacted, scriptWithoutSecrets, variableCleaner } from './find-secrets.ts';
+import { mapComments } from './script-strings.ts';
 import { secretsInScript } from './secret-spans.ts';
 
 interface Variable {
@@ -19,6 +20,7 @@ interface Texts<Var extends Variable> {
 
 const mask = (): string => redacted;
 const hostPattern = /:\/\/[^\s'"\\/?#]*/g;
+const addressPattern = /:\/\/[^\s'"\\?#]*/g;
 
 /** The same version, with a mask in the place of each secret. */
 export function withMaskedSecrets<Var extends Variable>({ script, vars }: Texts<Var>): Texts<Var> {
@@ -31,18 +33,32 @@ export function withMaskedSecrets<Var extends Variable>({ script, vars }: Texts<
 export const hasMask = (texts: Texts<Variable>): boolean =>
   JSON.stringify([texts.script, texts.vars]).includes(redacted);
 
-/** The result never has a mask. It fails with the places whose secret has no counterpart in the present version. */
+/** The result never has a mask. The error is a clause that says which secrets have no counterpart. */
 export function withPresentSecrets<Var extends Variable>(
   old: Texts<Var>,
   present: Texts<Var>,
-): Result<Texts<Var>, readonly string[]> {
+): Result<Texts<Var>, string> {
+  // A replaced key often stays in a comment, where it is no longer in use.
+  const comments: string[] = [];
+  const oldCode = mapComments(old.script, (comment) => {
+    comments.push(comment.replaceAll(redacted, ''));
+    return '//';
+  });
+  const presentCode = mapComments(present.script, () => '//');
+
+  const kept = inCode({ ...old, script: oldCode }, { ...present, script: presentCode });
+  return kept.ok ? ok({ ...kept.value, script: mapComments(kept.value.script, () => comments.shift() ?? '') }) : kept;
+}
+
+function inCode<Var extends Variable>(old: Texts<Var>, present: Texts<Var>): Result<Texts<Var>, string> {
   const maskedOld = withMaskedSecrets(old);
   const maskedPresent = withMaskedSecrets(present);
   const lacking: string[] = [];
 
   // A secret must never go to a server for which it was not meant.
   const presentHosts = hostsIn(maskedPresent);
-  const mayReplace = hostsIn(maskedOld).isSubsetOf(presentHosts);
+  const oldHosts = hostsIn(maskedOld);
+  const mayReplace = oldHosts.isSubsetOf(presentHosts);
 
   // Several secrets in like places can be told apart only by their order.
   const hasSameOrder = outlineOf(maskedOld.script) === outlineOf(maskedPresent.script);
@@ -50,10 +66,11 @@ export function withPresentSecrets<Var extends Variable>(
   const { pieces, secrets } = splitAtSecrets(old.script);
   const inPresent = splitAtSecrets(present.script).secrets;
   const filled = secrets.map((secret) => {
-    const others = secrets.filter(({ place }) => place === secret.place);
-    const candidates = inPresent.filter(({ place }) => place === secret.place).map(({ text }) => text);
-    if (candidates.includes(secret.text)) return secret.text;
+    const alike = inPresent.filter(({ host, call }) => host === secret.host && call === secret.call);
+    if (alike.some(({ text }) => text === secret.text)) return secret.text;
 
+    const others = secrets.filter(({ address, call }) => address === secret.address && call === secret.call);
+    const candidates = alike.filter(({ address }) => address === secret.address).map(({ text }) => text);
     const isPaired = candidates.length === others.length && (others.length === 1 || hasSameOrder);
     const counterpart = mayReplace && isPaired ? candidates[others.indexOf(secret)] : undefined;
     if (counterpart === undefined) lacking.push(`line ${secret.line}`);
@@ -69,9 +86,25 @@ export function withPresentSecrets<Var extends Variable>(
     return [name, { ...variable, value }];
   });
 
+  if (lacking.length > 0) return err(`the rule now has no secret for ${placesText(lacking)} of this version`);
+
+  // A receiver that stays would refuse the alerts without its key.
+  const dropped = [
+    ...inPresent.flatMap(({ text, host, line }) =>
+      !filled.includes(text) && (host === '' || oldHosts.has(host)) ? `line ${line}` : [],
+    ),
+    ...Object.entries(maskedPresent.vars).flatMap(([name, { value }]) =>
+      JSON.stringify(value ?? null).includes(redacted) && old.vars[name] === undefined ? `the var ${name}` : [],
+    ),
+  ];
+  if (dropped.length > 0)
+    return err(`this version would drop the secret that the rule now has in ${placesText(dropped)}`);
+
   const script = pieces.map((piece, index) => piece + (filled[index] ?? '')).join('');
-  return lacking.length > 0 ? err([...new Set(lacking)]) : ok({ script, vars: Object.fromEntries(vars) });
+  return ok({ script, vars: Object.fromEntries(vars) });
 }
+
+const placesText = (places: readonly string[]): string => [...new Set(places)].join(' and ');
 
 function hostsIn({ script, vars }: Texts<Variable>): ReadonlySet<string> {
   const text = `${script} ${JSON.stringify(vars)}`.replaceAll(redacted, '');
@@ -80,7 +113,7 @@ function hostsIn({ script, vars }: Texts<Variable>): ReadonlySet<string> {
 
 /** The script without its spaces and its numbers, except those in strings. */
 function outlineOf(script: string): string {
-  return script.replaceAll(/('[^']*')|[\s\d]/g, '$1');
+  return script.replaceAll(/('[^']*')|\/\/|[\s\d]/g, '$1');
 }
 
 /** A script's secrets, and the texts around them. A mask counts as a secret. */
@@ -102,12 +135,13 @@ function splitAtSecrets(script: string) {
   const pieces = (rest + marked.slice(end)).split(marker);
   let line = 1;
   // A header belongs to the address before it.
-  let host = '';
+  let [host, address] = ['', ''];
   const secrets = texts.map((text, index) => {
     const before = pieces[index] ?? '';
     line += before.split('\n').length - 1;
     host = before.match(hostPattern)?.at(-1) ?? host;
-    return { text, line, place: `${host} ${placeAfter(before)}` };
+    address = before.match(addressPattern)?.at(-1) ?? address;
+    return { text, line, host, address, call: placeAfter(before) };
   });
   return { pieces, secrets };
 }
@@ -115,5 +149,5 @@ function splitAtSecrets(script: string) {
 /** The end of the text before a secret, from the call or the declaration that holds it. */
 function placeAfter(before: string): string {
   const start = Math.max(0, ...Array.from(before.matchAll(/[\s)][.|]\w{1,64}\(|\svar /g), ({ index }) => index + 1));
-  return before.slice(start).replaceAll(/\s/g, '');
+  return before.slice(start).replaceAll(/\/\/$|\s/gm, '');
 }

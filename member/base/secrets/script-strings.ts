@@ -158,7 +158,11 @@ export function argumentUse(previous: unknown, argument: unknown): Use {
     (previous === '-u' || previous === '--user') && typeof argument === 'string' && argument.includes(':');
   if (isLogin) return { name: 'a password', place: 'request' };
 
-  return { name: isFlag(previous) && !isFlag(argument) ? previous : 'an argument', place: 'request' };
+  if (!isFlag(previous)) return { name: 'an argument', place: 'request' };
+
+  // A password may begin with a dash.
+  const isValue = !isFlag(argument) || (namesOnlySecrets(previous) && /^-\w{2}/.test(argument));
+  return { name: isValue ? previous : 'an argument', place: 'request' };
 }
 
 /** The operands that complete an address, as in `'https://pager/?key=' + key` and `'https://pager/' + key`. */
@@ -186,6 +190,11 @@ export function contentOf({ text, offset }: Token): Pick<UsedString, 'text' | 'f
 
 /** A string of either kind, a field's name, a comment, a pattern after its operator, a word, or any other sign. */
 const anyToken = /'''[^]*?'''|'(?:\\'|[^'])*'|"[^"]*"|\/\/.*|~ ?\/[^/]*\/|[\p{L}\d_]+|\S/gu;
+
+/** Replaces each comment. */
+export function mapComments(script: string, replace: (comment: string) => string): string {
+  return script.replaceAll(anyToken, (token) => (token.startsWith('//') ? replace(token) : token));
+}
 
 function tokensOf(script: string): readonly Token[] {
   const tokens = Array.from(script.matchAll(anyToken), (match) => ({ text: match[0], offset: match.index }));

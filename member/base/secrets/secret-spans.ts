@@ -81,8 +81,11 @@ export function inOrder(spans: readonly SecretSpan[]): readonly SecretSpan[] {
 }
 
 function commonSpans(text: string): readonly SecretSpan[] {
-  const paired = [jsonPair, flagPair, cookieLine].flatMap((pattern) => pairs(text, pattern, 'assignment'));
-  return [...assignments(text), ...headerLines(text), ...paired, ...urlParts(text)];
+  const paired = [jsonPair, flagPair, quotedFlagPair, cookieLine].flatMap((one) => pairs(text, one, 'assignment'));
+  const logins = [...text.matchAll(userFlag)].flatMap(({ 0: whole, 1: password = '', index }) =>
+    judged('a password', password, index + whole.length - password.length, 'request', 'assignment'),
+  );
+  return [...assignments(text), ...headerLines(text), ...paired, ...logins, ...urlParts(text)];
 }
 
 function judged(name: string, text: string, from: number, place: Place, named: SecretSpan['by']): SecretSpan[] {
@@ -98,6 +101,10 @@ const tomlPair =
   /(?<![\w-])([\w-]+)(?:"? *= *|: +)(?:"(?=((?:\\.|[^"{\\\n])+)")|'(?=([^'{\n]+)'[^\S\n]*(?:[\n,}#]|$)))/dg;
 /** `--token …` in a command for a shell. */
 const flagPair = /(?<![\w-])(--[\w-]+) +(?=([^\s'"\\{$-][^\s'"\\]*))/dg;
+/** The same in quotes, unless the quote ends a string of the script or of JSON. */
+const quotedFlagPair = /(?<![\w-])(--[\w-]+)(?:=| +)\\?['"](?=([^\s'"\\{}$+,)\]][^\n'"\\]*))/dg;
+/** `curl -u user:password`. */
+const userFlag = /(?<![\w-])(?:-u|--user)[ =]\\?['"]?[\w.@]{1,128}:([^\s'"\\{$][^\s'"\\]*)/g;
 /** Each of a header's cookies may be the key. */
 const cookieLine = /(?<=^|['"])(cookie): *(?=([^\s'"\\{][^\n'"\\]*))/dgi;
 /** `.token('…')`, `.header('Authorization', '…')` and `var token = '…'`, also in a comment. */
@@ -115,8 +122,9 @@ function pairs(text: string, pattern: RegExp, named: SecretSpan['by']): readonly
 }
 
 /** `name=value`, also as a URL's parameter or a program's flag. Go's JSON writes `&` as an escape. */
-const assignment = /(?:(\\u0026|[?&])|(?<![\w.-]|var ))([\w.-]+)=(?=([^\s'"&\\=?]+))/g;
-const assignedValue = /[^\s'"&\\]+/y;
+const assignment = /(?:(\\u0026|[?&])|(?<![\w.-]|var ))([\w.-]+)=(?=([=?]*[^\s'"&\\=?]+))/g;
+const parameterValue = /[^\s'"&\\]+/y;
+const flagValue = /[^\s'"\\]+/y;
 
 function assignments(text: string): readonly SecretSpan[] {
   const spans: SecretSpan[] = [];
@@ -130,9 +138,13 @@ function assignments(text: string): readonly SecretSpan[] {
     // InfluxDB and Kapacitor take a password as the parameter `p`. Without a user, it may be a page or a priority.
     const isPassword = name === 'p' && separator !== undefined && hasUserAround(text, from);
     const place = separator !== undefined || name.startsWith('-') ? 'request' : 'definition';
+    // Outside a request, these signs make a comparison or a placeholder.
+    if (place === 'definition' && /^[=?]/.test(start)) continue;
+
     const [span] = judged(isPassword ? 'password' : name, start, from, place, 'assignment');
     if (span === undefined) continue;
 
+    const assignedValue = name.startsWith('-') ? flagValue : parameterValue;
     assignedValue.lastIndex = from;
     const value = assignedValue.exec(text)?.[0] ?? start;
     spans.push({ ...span, name, text: value });

@@ -111,8 +111,7 @@ function keepingSecrets(old: TaskVersion, present: TaskVersion) {
   const kept = withPresentSecrets(textsOf(old), textsOf(present));
   if (kept.ok) return kept.value;
 
-  const cause = `the task now has no secret for ${kept.error.join(' and ')} of version ${old.number}`;
-  throw failed(`nothing was changed, because ${cause}; add -old-secrets to bring the old ones back`);
+  throw failed(`nothing was changed, because ${kept.error}; add -old-secrets to restore it as it was`);
 }
 
 async function isScriptOfTemplate(connection: Connection, template: string, script: string): Promise<boolean> {

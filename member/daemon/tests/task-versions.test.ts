@@ -149,7 +149,7 @@ test('a restore keeps the present secret, unless the user asks for the old one',
   expect(await stored()).toBe(script(1, sending('p9Xc2vN7bM4qW8eR')));
 
   await patch(api, '/tasks/a', { script: script(4) });
-  await expect(run(api, 'restore a 1')).rejects.toThrow('no secret for line 1 of version 1; add -old-secrets');
+  await expect(run(api, 'restore a 1')).rejects.toThrow('no secret for line 1 of this version; add -old-secrets');
   await run(api, 'restore a 1 -old-secrets');
   expect(await stored()).toBe(script(1, sending('k3Jd8sLq92mZx7Tw')));
 

@@ -34,14 +34,14 @@ const notKnownToGo: ReadonlySet<string> = new Set(
 
 /**
  * Adjusts the YAML tags to match Go's parser: there are no base-60 numbers, dates stay strings, `!!binary` values are
- * decoded to text, and octal numbers may begin with `0o`.
+ * decoded to text, octal numbers may begin with `0o`, and a number needs a digit.
  */
 function goTags(tags: Tags): Tags {
   const kept = tags.filter((tag) => {
     if (typeof tag === 'string') return true;
     return !notKnownToGo.has(tag.tag ?? '') && !('format' in tag && tag.format === 'TIME');
   });
-  return [octal, ...kept, encoded];
+  return [octal, word, ...kept, encoded];
 }
 
 const octal: ScalarTag = {
@@ -53,6 +53,14 @@ const octal: ScalarTag = {
     const digits = text.replaceAll('_', '').replace(/^[-+]/, '');
     return Number(digits) * (text.startsWith('-') ? -1 : 1);
   },
+};
+
+/** The parser would read these as numbers without digits. */
+const word: ScalarTag = {
+  tag: 'tag:yaml.org,2002:str',
+  default: true,
+  test: /^[-+]?(?:\._*|(?:\._*)?[eE][-+]?\d+)$/,
+  resolve: (text) => text,
 };
 
 const encoded: ScalarTag = {

@@ -5,7 +5,6 @@ import { variableCleaner, withMask } from '../../../../member/base/secrets/find-
 import { hasMask, withPresentSecrets } from '../../../../member/base/secrets/present-secrets.ts';
 import type { ListedTemplate, TaskContent } from '../../../shared/api/tasks.ts';
 import { hasOwnDbrps } from '../../../shared/tasks/task-changes.ts';
-import { listed } from '../../../state/selectors/words.ts';
 
 type Texts = Pick<TaskContent, 'script' | 'vars'>;
 
@@ -32,7 +31,7 @@ export function restoredContent(
     const remedy = isWhole
       ? 'Choose its old secrets, or edit the rule by hand.'
       : 'The app has not kept it, so edit the rule by hand.';
-    return err(`The rule now has no secret for ${listed(texts.error)} of this version. ${remedy}`);
+    return err(`It can't be restored like this, because ${texts.error}. ${remedy}`);
   }
 
   // A template that has changed since would not give the rule this script.
