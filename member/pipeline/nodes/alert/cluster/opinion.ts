@@ -24,6 +24,7 @@ export function opinionOf(scope: AlertScope, groups: AlertGroups, question: Ques
     level: data.computed,
     canEnd: identity.id === question.event && data.isAlive(scope.context.environment.clock.monotonicMs()),
     lateLevel: consultation.lateLevelAt(question.time, data.computed),
+    ...(scope.traits.isOneSided && { isOneSided: true }),
   };
 }
 

@@ -6,6 +6,7 @@ import { getsWrittenPoints } from '../../../graph/written-points.ts';
 import { WindowNode } from '../../window.ts';
 import type { AlertNode } from '../alert.ts';
 import { conditionalThreshold } from './deadman-condition.ts';
+import { isOneSided } from './one-sided.ts';
 
 export interface AlertTraits {
   /** The name of the `stats` node that all of this node's points come from. Undefined if there is no such node. */
@@ -18,6 +19,8 @@ export interface AlertTraits {
   readonly windowMs: Millis | null;
   /** With a reset expression, a level that is overruled may never be computed again. So a hole is no reason to ask. */
   readonly hasReset: boolean;
+  /** See `one-sided.ts`. */
+  readonly isOneSided: boolean;
   /** Empty unless other alerts can inhibit the node. */
   readonly category: string;
   /** From the script, or from a global handler. */
@@ -45,6 +48,7 @@ export function traitsOf(node: AlertNode, globals: readonly GlobalHandler[]): Al
     conditionalThreshold: node.watchedName === '' ? undefined : conditionalThreshold(node.crit),
     windowMs: periodsMs.length === 0 ? null : periodsMs.reduce((sum, periodMs) => sum + periodMs, 0),
     hasReset: (node.infoReset ?? node.warnReset ?? node.critReset) !== undefined,
+    isOneSided: isOneSided(node, above),
     category: node.category,
     isStateChangesOnly,
     repeatEveryNs: node.stateChangesIntervalNs,
