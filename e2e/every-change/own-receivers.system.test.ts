@@ -196,3 +196,42 @@ test("a cluster with an earlier member refuses to clear one task's alert", async
   await site.pass(10_000);
   expect(told()).toEqual(['C', 'C', 'CC']);
 });
+
+test.for(cases)(
+  "a deleted rule's receiver gets the OK of an alert that was kept open (%j, %s)",
+  async ([shape, id]) => {
+    const { site, send, change, told } = await bothFiring(shape);
+    await change({ id, topics: ['ops'], kind: 'delete' }, 'keep');
+    for (const one of ids) site.mute(hostOf[one]);
+    await site.pass(30_000);
+
+    await send(clearEvent('ops', 'site'));
+    await site.pass(5_000);
+    expect(told().slice(0, 2)).toEqual(['CO', 'CO']);
+  },
+);
+
+test.for(cases)("a rule's former destination gets its OK (%j, %s)", async ([shape, id]) => {
+  const { site, change, told } = await bothFiring(shape);
+  const { script, dbrps, vars } = watching(id, hostOf[id]);
+  const handlerFor = (url) => ({
+    topic: 'ops',
+    id: `rule-${id}`,
+    kind: 'post',
+    match: `taskName() == '${id}'`,
+    options: { url },
+  });
+  const handlers = { oldHandler: handlerFor(`http://pager/${id}`), newHandler: handlerFor('http://pager/new') };
+  await change({
+    id,
+    kind: 'save',
+    content: { id, script, templateId: '', dbrps, vars },
+    status: 'enabled',
+    ...handlers,
+  });
+  await site.pass(60_000);
+
+  for (const one of ids) site.recover(hostOf[one]);
+  await site.pass(15_000);
+  expect(told().slice(0, 2)).toEqual(['CO', 'CO']);
+});

@@ -71,7 +71,7 @@ export function findExtras(
       // An original keeps a former handler for good.
       const goesByItself = isHandler(had) && isFormer(had) && member.before.ignoresMembers !== true;
       const sparing = goesByItself
-        ? { spared: 'it waits for the OKs of open alerts, and then goes' }
+        ? { spared: 'it waits for the OKs of open alerts, after which members of 1.0.0 or later delete it' }
         : decideSparing(name);
 
       const extra = extras.get(key) ?? { ...name, held: [], ...sparing };

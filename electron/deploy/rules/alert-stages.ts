@@ -115,6 +115,12 @@ export function chosenAlerts(
   return alerts.filter((alert) => alert.canClear && keys.has(firingKey(alert)));
 }
 
+/** The alerts that this answer leaves open. */
+export function keptAlerts(alerts: readonly RuleAlert[], choice: RuleChoice): readonly RuleAlert[] {
+  const chosen = new Set(chosenAlerts(alerts, choice));
+  return alerts.filter((alert) => !chosen.has(alert));
+}
+
 interface ClearOptions {
   readonly reasonFor: (alert: RuleAlert) => string;
   /** Runs first, and returns the alerts that can still be cleared. */

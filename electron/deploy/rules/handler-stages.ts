@@ -3,7 +3,7 @@ import type { FiringAlert } from '../../../member/api/firing.ts';
 import { sendRefusedAgain } from '../../../member/api/routes/alerts.ts';
 import { listHandlers } from '../../../member/api/routes/topics.ts';
 import { err, ok, type Result } from '../../../member/base/errors/result.ts';
-import type { RuleChoice, RuleFailure, RuleHandler, RuleTargets } from '../../contract/rule-change.ts';
+import type { RuleAlert, RuleChoice, RuleFailure, RuleHandler, RuleTargets } from '../../contract/rule-change.ts';
 import { isSameReceiver } from '../../contract/rule-handler.ts';
 import type { Step } from '../change.ts';
 import { definitionKey } from '../definition.ts';
@@ -146,6 +146,8 @@ interface RetireOptions {
   readonly choice?: RuleChoice;
   /** Whether this open alert may still need one of the handlers for its OK. */
   readonly isNeededBy: (alert: FiringAlert) => boolean;
+  /** The alerts that the change leaves open, with no rule to end them. */
+  readonly keptOpen?: readonly RuleAlert[];
   /** True if the plan could not read which alerts are open. */
   readonly isUnknown: boolean;
   /** True if the change is complete even if the handlers stay. It then doesn't wait for them. */
@@ -159,7 +161,7 @@ const stillOpen = 'an alert is still open';
 export function retireStages(handlers: readonly MemberHandler[], options: RetireOptions): readonly Stage[] {
   if (handlers.length === 0) return [];
 
-  const { targets, choice, isUnknown, isOptional = false } = options;
+  const { targets, choice, keptOpen = [], isUnknown, isOptional = false } = options;
   const stay = ({ notes }: RuleRun, staying: readonly MemberHandler[], why: string): readonly RuleFailure[] => {
     if (staying.length > 0)
       notes.push({ text: `The handler ${namesOf(staying)} stays, because ${why}.`, isBad: false });
@@ -169,6 +171,8 @@ export function retireStages(handlers: readonly MemberHandler[], options: Retire
   const run = async (current: RuleRun): Promise<readonly RuleFailure[]> => {
     if (targets.staying?.length) return stay(current, handlers, 'a member still has the old task');
     if (isUnknown) return stay(current, handlers, unknownAlerts);
+    // Such an alert is no longer listed while another rule has its ID open.
+    if (keptOpen.some(({ ownTasks }) => ownTasks !== undefined)) return stay(current, handlers, stillOpen);
 
     const findings = await fetchFindings(current.cluster, handlers, options);
     if (!findings.ok) return isOptional ? stay(current, handlers, unknownAlerts) : [findings.error];

@@ -5,7 +5,7 @@ import { clearReasons } from '../../../member/health/routes/consequences.ts';
 import { isSameDefinition, isTask, nameOfDefinition } from '../definition.ts';
 import type { TaskDefinition, TemplateDefinition } from '../server/definitions.ts';
 import { fetchDefinition } from '../write/writer.ts';
-import { chosenAlerts, clearStages, isOfScript, withRecheck } from './alert-stages.ts';
+import { chosenAlerts, clearStages, isOfScript, keptAlerts, withRecheck } from './alert-stages.ts';
 import { giveUpStages, scriptDeliveryStages } from './delivery-stages.ts';
 import { forgetStages, inheritStages } from './past-stages.ts';
 import { distinctHandlers, retireStages, saveStages, type MemberHandler } from './handler-stages.ts';
@@ -62,6 +62,7 @@ export async function planDelete(cluster: RuleCluster, intent: IntentOf<'delete'
       targets: intent,
       choice,
       isNeededBy: ({ task }) => task === id,
+      keptOpen: keptAlerts(open.alerts, choice),
       isUnknown,
     });
 

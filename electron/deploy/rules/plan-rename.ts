@@ -22,7 +22,7 @@ import type { TaskDefinition } from '../server/definitions.ts';
 import { fetchLastChanges } from '../server/last-changes.ts';
 import { failureCause } from '../server/read-failure.ts';
 import { probeReplacement } from '../write/writer.ts';
-import { afterStop, chosenAlerts, clearStages, fetchRuleAlerts, withRecheck } from './alert-stages.ts';
+import { afterStop, chosenAlerts, keptAlerts, clearStages, fetchRuleAlerts, withRecheck } from './alert-stages.ts';
 import { giveUpStages, scriptDeliveryStages } from './delivery-stages.ts';
 import { inheritStages } from './past-stages.ts';
 import { distinctHandlers, fetchHandlers, retireStages, saveStages } from './handler-stages.ts';
@@ -81,6 +81,7 @@ export async function planRename(cluster: RuleCluster, intent: Rename): Promise<
     const prepare = (run: RuleRun) => awaitSpread(run.cluster, intent).then(() => chosen);
     const added = saveStages(renamed);
     const onRefused = intent.isRetry === true ? undefined : added.takeBack;
+    const keptOpen = keptAlerts(leftBehind, choice);
     const isNeededBy = (alert: OpenAlert): boolean => alert.task === id && isLeftBehind(alert);
 
     // The new task runs while the old one's handlers deliver, so that no alert is only theirs when they go.
@@ -104,7 +105,7 @@ export async function planRename(cluster: RuleCluster, intent: Rename): Promise<
       ...silences.value,
       ...overlap,
       ...withRecheck(renaming, { tasks: [id], topics, versions, known: rule.value.open, stops: true, isLeftBehind }),
-      ...retireStages(handlers, { targets: intent, choice, isNeededBy, isUnknown: unknown !== null }),
+      ...retireStages(handlers, { targets: intent, choice, isNeededBy, keptOpen, isUnknown: unknown !== null }),
     ];
   };
 

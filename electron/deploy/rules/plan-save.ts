@@ -17,6 +17,7 @@ import type { TaskDefinition } from '../server/definitions.ts';
 import { failureCause } from '../server/read-failure.ts';
 import {
   chosenAlerts,
+  keptAlerts,
   clearStages,
   fetchRuleAlerts,
   handOver,
@@ -113,6 +114,7 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
         targets: intent,
         choice,
         isNeededBy: ({ task }) => task === id,
+        keptOpen: keptAlerts(alerts, choice),
         isUnknown: open.unknown !== null,
       }),
     ];

@@ -70,7 +70,11 @@ export class FormerHandlers {
 
       const isCollecting = clock.nowMs() - duty.sinceMs < collectMs;
       const inTopic = isCollecting ? firing.filter(({ topic }) => topic === handler.topic) : [];
-      const sent = inTopic.filter(({ task }) => levelsOfMatch(handler.match, task).length > 0).map(({ id }) => id);
+      const sent = inTopic
+        .filter((alert) =>
+          [alert, ...(alert['other-tasks'] ?? [])].some(({ task }) => levelsOfMatch(handler.match, task).length > 0),
+        )
+        .map(({ id }) => id);
       duty.owed = new Set([...duty.owed, ...sent].filter((id) => openIds.has(id)));
 
       const isDone = !isCollecting && duty.owed.size === 0 && this.#hasNothingToSend(handler);
