@@ -186,3 +186,19 @@ test("a new member's old files neither undo a handler's edit nor revive a delete
   for (const member of [first, second])
     expect([await member.key('a'), await member.key('b')]).toEqual(['saved', 'none']);
 });
+
+test('a member that has missed a change of the files undoes nothing that the API has done since', async () => {
+  const files = { 'handlers/a.json': handler('a', 'old'), 'handlers/b.json': handler('b', 'old') };
+  const [first, second] = await Promise.all([loadingMember(files), loadingMember(files)]);
+  await first.api.post('/cluster/members', { rpc: second.rpc });
+
+  for (const member of [first, second]) member.put({ 'handlers/a.json': handler('a', 'new'), 'handlers/b.json': null });
+  await first.reload();
+  await until(async () => (await first.key('b')) === 'none');
+  await first.saveKey('a', 'saved');
+  await first.api.post('/alerts/topics/infra/handlers', handlerBody('b', 'saved'));
+
+  await second.restart();
+  for (const member of [first, second])
+    expect([await member.key('a'), await member.key('b')]).toEqual(['saved', 'saved']);
+});

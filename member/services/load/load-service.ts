@@ -434,7 +434,7 @@ export class LoadService {
     const uncovered = await this.uncover(key, item);
     if (!uncovered.ok) return uncovered;
 
-    if (!uncovered.value) {
+    if (!uncovered.value && !this.edits.isOthersHandler(item)) {
       const deleted = await this.deleteItem(item);
       if (!deleted.ok) return err(deleted.error.message);
       this.options.onDeleted(item);

@@ -52,9 +52,19 @@ export class LoadedEdits {
       fileDigest,
       appliedDigest: item?.file,
       definition: definitionDigest(spec),
+      appliedDefinition: item?.made,
       replaced: this.#sources.topics.handlers.replacedByApi(spec.topic, spec.id),
       isReload,
     });
+  }
+
+  /** Whether somebody has defined this handler anew since the member has applied its file. */
+  isOthersHandler({ folder, topic, id, made }: LoadedItem): boolean {
+    const { handlers } = this.#sources.topics;
+    const held = folder === 'handlers' ? handlers.get(topic, id) : undefined;
+    if (held === undefined || made === undefined) return false;
+
+    return definitionDigest(held) !== made && !handlers.replacedByApi(topic, id).includes(made);
   }
 
   /** Null if the item is as its file has defined it. */

@@ -16,9 +16,11 @@
  * by a file empties the list. While the list is empty, the last file loaded wins. Why: a reload must repair what
  * another member's file has written.
  *
- * A member that has never applied a handler's file skips it at its start if the list has its definition. Such a handler
- * is also set aside when the member joins (rule D9). Any other file wins. Why: wiped members must be able to roll out a
- * file.
+ * At its start, a member skips a handler's file if the list has its definition, and the member has last applied another
+ * one, or none. It is then new, or has been down, or was restored. Such a handler is also set aside when the member
+ * joins (rule D9). Any other file wins. Why: wiped members must be able to roll out a file.
+ *
+ * A file that is gone takes its handler along, unless that is neither the file's nor an edit of it.
  */
 import { declaresDatabases } from '../../base/rules/dbrp-statement.ts';
 import { digest } from '../../base/bytes/digest.ts';
@@ -105,6 +107,8 @@ export interface HandlerFileFacts {
   readonly appliedDigest: string | undefined;
   /** The digest of the handler that the file defines. */
   readonly definition: string;
+  /** The same when this member last applied the file. */
+  readonly appliedDefinition: string | undefined;
   /** The digests of the definitions that the API has replaced or deleted since any member's file wrote the handler. */
   readonly replaced: readonly string[];
   /** False for the load at the member's start. */
@@ -113,10 +117,11 @@ export interface HandlerFileFacts {
 
 /** Only the API outdates a handler's file. Among the files of several members, the last one loaded wins. */
 export function isHandlerFileOutdated(facts: HandlerFileFacts): boolean {
-  const { fileDigest, appliedDigest, definition, replaced, isReload } = facts;
-  // Whoever changes a file, or adds one and reloads, may want an earlier version back.
-  if (appliedDigest !== undefined) return appliedDigest === fileDigest && replaced.length > 0;
-  return !isReload && replaced.includes(definition);
+  const { fileDigest, appliedDigest, definition, appliedDefinition, replaced, isReload } = facts;
+  if (appliedDigest === fileDigest) return replaced.length > 0;
+
+  // Whoever reloads, or only touches the file, may want an earlier version back.
+  return !isReload && definition !== appliedDefinition && replaced.includes(definition);
 }
 
 function stateOf(held: Task | Template | undefined): string {
