@@ -112,6 +112,7 @@ test.for([
   ["is outdated by an edit of another file's version", { appliedDigest: 'file', replaced: ['other'] }, true],
   ["repairs what another member's file has written", { appliedDigest: 'file', replaced: [] }, false],
   ['wins once it has been touched', { appliedDigest: 'earlier', appliedDefinition: 'key' }, false],
+  ['wins once it has changed to an earlier edit', { appliedDigest: 'earlier', replaced: ['old', 'key'] }, false],
   ['wins with a replaced definition at a reload', { appliedDigest: 'earlier', isReload: true }, false],
   [
     'is outdated if the member has missed it, and its edit',

@@ -16,9 +16,9 @@
  * by a file empties the list. While the list is empty, the last file loaded wins. Why: a reload must repair what
  * another member's file has written.
  *
- * At its start, a member skips a handler's file if the list has its definition, and the member has last applied another
- * one, or none. It is then new, or has been down, or was restored. Such a handler is also set aside when the member
- * joins (rule D9). Any other file wins. Why: wiped members must be able to roll out a file.
+ * A member that has never applied a handler's file skips it at its start if the list has its definition. Such a handler
+ * is also set aside when the member joins (rule D9). A restored member skips a changed file that the list begins with.
+ * Any other file wins. Why: wiped members must be able to roll out a file.
  *
  * A file that is gone takes its handler along, unless that is neither the file's nor an edit of it.
  */
@@ -120,8 +120,12 @@ export function isHandlerFileOutdated(facts: HandlerFileFacts): boolean {
   const { fileDigest, appliedDigest, definition, appliedDefinition, replaced, isReload } = facts;
   if (appliedDigest === fileDigest) return replaced.length > 0;
 
-  // Whoever reloads, or only touches the file, may want an earlier version back.
-  return !isReload && definition !== appliedDefinition && replaced.includes(definition);
+  // Whoever changes a file, or adds one and reloads, may want an earlier version back.
+  if (isReload) return false;
+  if (appliedDigest === undefined) return replaced.includes(definition);
+
+  // Another member has applied this change of the file, before the edits.
+  return definition === replaced[0] && definition !== appliedDefinition;
 }
 
 function stateOf(held: Task | Template | undefined): string {
