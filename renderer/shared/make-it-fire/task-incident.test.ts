@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { seriesToLines } from '../../../electron/contract/series/series-points.ts';
+import { inOwnGroup } from './own-group.ts';
 import { realSeries } from './series-steps.ts';
 import { scriptOf } from '../rules/rule-script.ts';
 import { freshRule, withAmount, withField, withKind } from '../rules/rule.ts';
@@ -106,4 +107,22 @@ test("makes a rule on a change fire, although the real points are too far apart 
 
   const incident = incidentFor(taskOf(scriptOf(rule)), { tasks: [], series: sparse, isFollowing: false });
   expect(incident.value.raise).toContain('every 1s\nsb,q=made-up');
+});
+
+test('ends an alert with values beyond its reset, although the real ones are not', () => {
+  const task = taskOf(`${jobs}|alert().crit(lambda: "depth" > 600).critReset(lambda: "depth" < 8).slack()`);
+  expect(incidentFor(task, { tasks: [], series, isFollowing: false }).value.end.text).toBe(whole(4));
+});
+
+test('a second incident on one measurement gets a group of its own', () => {
+  const incident = incidentFor(deep, { tasks: [], series, isFollowing: false }).value;
+  const written = (name, text) => [{ name, text }];
+  const numbered = (depth) => whole(depth).replace('made-up', 'made-up-2');
+
+  expect(inOwnGroup(incident, written('raise-other', whole(0)))).toMatchObject({
+    raise: numbered(900),
+    end: { text: numbered(10) },
+  });
+  expect(inOwnGroup(incident, written(incident.name, whole(0)))).toEqual(incident);
+  expect(inOwnGroup(incident, written('raise-other', whole(0).replace('jobs', 'mail')))).toEqual(incident);
 });

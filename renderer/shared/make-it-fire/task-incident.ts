@@ -156,11 +156,25 @@ function findFiringChange(
   }
 }
 
-/** Takes the first model whose normal values are OK, and finds a change to it that fires. Each player runs one alert node. */
+/** Takes the first model whose normal values are OK, and also end the alert. Each player runs one alert node. */
 function searchModels(players: readonly Player[], models: readonly RealSeries[]): Result<FiringChange, string> {
-  const model = models.find((candidate) => arrivesAsOk(players, candidate));
-  if (model === undefined) return err(noCalmModelRefusal);
+  for (const model of models) {
+    if (!arrivesAsOk(players, model)) continue;
 
+    const found = searchChanges(players, model);
+    if (!found.ok || players.every((player) => recovers(player, found.value))) return found;
+  }
+  return err(noCalmModelRefusal);
+}
+
+/** With a reset expression, values that fire nothing may still keep an alert open. */
+function recovers(player: Player, { model, incident }: FiringChange): boolean {
+  const { infoReset, warnReset, critReset, hasNoRecoveries } = player.path.alert;
+  if ((infoReset ?? warnReset ?? critReset) === undefined || hasNoRecoveries) return true;
+  return !player.play([model], incident, { after: 1 }).isOpen;
+}
+
+function searchChanges(players: readonly Player[], model: RealSeries): Result<FiringChange, string> {
   let refusal = 'none of the values that the lab has tried reaches its condition';
 
   for (const player of players) {

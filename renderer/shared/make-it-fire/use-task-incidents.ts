@@ -7,6 +7,7 @@ import type { ListedTask } from '../api/tasks.ts';
 import { useAnswering } from '../api/use-live.ts';
 import { useHost, useLab } from '../app/lab-context.tsx';
 import { useActions } from '../app/use-actions.tsx';
+import { inOwnGroup } from './own-group.ts';
 import { realSeries } from './series-steps.ts';
 import { incidentFor, measurementsOf, type TaskIncident } from './task-incident.ts';
 
@@ -58,8 +59,9 @@ export function useTaskIncidents() {
     const incident = incidentFor(task, { tasks, series: realSeries(recent.value.writes), isFollowing });
     if (!incident.ok) return { why: incident.error, isTaskUnsuitable: true };
 
-    const { name, raise: text, place } = incident.value;
-    started.set(seriesId(name, text), incident.value);
+    const own = inOwnGroup(incident.value, written ?? []);
+    const { name, raise: text, place } = own;
+    started.set(seriesId(name, text), own);
     const answer = await bridge.request('data.series', { name, text, db: place.db, rp: place.rp });
     return answer.ok ? null : { why: answer.error.message, isTaskUnsuitable: false };
   };
