@@ -52,6 +52,7 @@ export const nodeNotes: Readonly<Record<string, NodeNotes>> = {
     notes:
       'Put it before the `window` or `join`, and set either `.idle()` or `.period()`. It acts only on groups that it has ' +
       'seen, and drops points that are older than the time to which it has advanced. ' +
+      'With `.idle()` directly before a `window`, late points still count, as long as they come in order. ' +
       '[Counting events](../guides/recipes.md#count-events-and-get-0-when-there-are-none) has an example.',
   },
   bottom: { args: extremes },

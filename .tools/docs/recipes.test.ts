@@ -145,3 +145,8 @@ test.for(snippetsOf(readGuide('recipes.md#rename-convert-and-reshape')))('the st
   const { nodes } = play(`stream|from()${step}|log()`, times(3, point), { ending: 'closed' });
   expect(nodes.at(-1).emitted).toBeGreaterThan(0);
 });
+
+test('the rolling window is quiet for a constant value', () => {
+  const { alerts } = play(recipe('compare-each-point-with-a-rolling-window'), times(40, mem(41.7)));
+  expect(alerts).toEqual([]);
+});

@@ -138,3 +138,18 @@ test('a point from before the first data pages if all members get it late, even 
   await bench.write(21, { a: 1 }, undefined, 5_000);
   expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
 });
+
+test.for([
+  ['a burst that waited in a buffer while the barrier came', 55, ['a=CRITICAL', 'a=OK']],
+  ['no points from before the last one', -30, []],
+])('a window behind an idle barrier counts %s', async ([, second, told]) => {
+  const counting = `|barrier().idle(1m)|window().period(5m).every(1m).align()|count('v')`;
+  const bench = await TaskBench.open(1, { t: `${from}${counting}|alert().crit(lambda: "count" > 10)${byHost}` });
+  const start = bench.cluster.wallSeconds;
+  bench.cluster.write(`m,h=a v=1 ${start}`);
+  await bench.wait(63_000);
+
+  bench.cluster.write(Array.from({ length: 15 }, (_, at) => `m,h=a,n=${at} v=1 ${start + second}`).join('\n'));
+  await bench.wait(480_000);
+  expect(bench.told()).toEqual(told);
+});
