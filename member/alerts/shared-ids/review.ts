@@ -120,6 +120,8 @@ function restate(context: StepContext<SilencesState>, waiting: WaitingOk, { topi
   forgetWaiting(context, waiting);
   beginWait(context, { ...waiting, isRestated: true });
   if (seen.origin === null || seen.level === waiting.previousLevel || isFormer(waiting.spec)) return;
+  // The data that has ended one level may have raised the other, which the receiver has then just heard.
+  if (seen.timeNs >= waiting.publication.timeNs) return;
 
   const { task, node, name, group, tags } = seen.origin;
   const alert = { topic: topic.id, event: waiting.publication.event, task, node, name, group, tags, recoverable: true };
