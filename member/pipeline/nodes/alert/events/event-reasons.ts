@@ -13,6 +13,8 @@ export interface EventReasons {
   readonly isOwed: boolean;
   /** The shared topic was last told another level. */
   readonly isDisputed: boolean;
+  /** The topic's receivers may have been told another level through another topic. */
+  readonly isRepeatOwed: boolean;
   /** See `Published`. */
   readonly owedTopics: readonly string[] | undefined;
 }
@@ -30,9 +32,11 @@ export function findReasons(
   const isDue = evaluation.isAgain !== true && isDueInOriginal(state, evaluation, traits);
   const isOwed = evaluation.level !== sent && !isFlapping;
   const isDisputed = differsFromHead && !isFlapping;
+  const isFound = evaluation.isAgain !== true && evaluation.isWorstCase !== true;
+  const isRepeatOwed = state.published.isRepeatOwed && evaluation.level !== 0 && isFound && !isFlapping;
 
-  return isDue || isOwed || isDisputed || owedTopics !== undefined
-    ? { isDue, isOwed, isDisputed, owedTopics }
+  return isDue || isOwed || isDisputed || isRepeatOwed || owedTopics !== undefined
+    ? { isDue, isOwed, isDisputed, isRepeatOwed, owedTopics }
     : undefined;
 }
 
@@ -66,7 +70,7 @@ export function isNoNews({ level, published }: AlertState, traits: AlertTraits):
 }
 
 /** Whether this topic gets the event. One that only corrects the shared topics leaves out this member's own handlers. */
-export function isMeantFor(topic: string, reasons: EventReasons, { inlineTopic }: NodeTopics): boolean {
-  if (reasons.isDue || reasons.isOwed) return true;
-  return reasons.owedTopics?.includes(topic) === true || (reasons.isDisputed && topic !== inlineTopic);
+export function isMeantFor(topic: string, reasons: EventReasons, topics: NodeTopics): boolean {
+  if (reasons.isDue || reasons.isOwed || (reasons.isRepeatOwed && topic === topics.topic)) return true;
+  return reasons.owedTopics?.includes(topic) === true || (reasons.isDisputed && topic !== topics.inlineTopic);
 }
