@@ -13,7 +13,7 @@ import { Outlines } from '../../electron/deploy/routes/outlines.ts';
 import type { ReachedMember } from '../../electron/deploy/server/reached-member.ts';
 import { withSharedWrites } from '../../electron/deploy/shared-writes.ts';
 import { createHealthProbe } from '../../electron/deploy/write/health.ts';
-import { Rollout } from '../../electron/deploy/write/rollout.ts';
+import { Rollout, type RolloutOptions } from '../../electron/deploy/write/rollout.ts';
 import type { Transport } from '../../member/api/client.ts';
 import { basePath } from '../../member/api/paths.ts';
 import { updateTask } from '../../member/api/routes/tasks.ts';
@@ -72,7 +72,7 @@ const apply: Client = {
   clears: true,
   knows: 'filters',
   run: (order) =>
-    rollOut(order, order.answers.alerts === 'end', (members) => {
+    rollOut(order, { clearsAlerts: order.answers.alerts === 'end' }, (members) => {
       const wanted = flattenDefinitions(definitionsOf(order.to, order.wiring));
       const entries = wanted.map((authored) => ({ authored, paths: [] }));
       const extras = findExtras(entries, { ignored: [], prune: ['*'] }, members, []);
@@ -87,7 +87,7 @@ const rollout: Client = {
   clears: false,
   knows: 'filters',
   run: (order) =>
-    rollOut(order, false, (members) => {
+    rollOut(order, { awaitsDelivery: true }, (members) => {
       const copied = definitionsOf(order.from, order.wiring);
       const lab = definitionsOf(order.to, order.wiring);
       return mergeLabChanges({ copied, lab, members, logins: [] });
@@ -96,7 +96,7 @@ const rollout: Client = {
 
 async function rollOut(
   { site, members: reached, rollsBack, said }: Order,
-  clearsAlerts: boolean,
+  settling: Pick<RolloutOptions, 'clearsAlerts' | 'awaitsDelivery'>,
   compare: (members: readonly FetchedMember[]) => readonly Change[],
 ): Promise<void> {
   const read = await readMembers(reached, undefined);
@@ -123,7 +123,7 @@ async function rollOut(
     changes: changes.value,
     sharesHandlers: members.length > 1,
     alerts,
-    clearsAlerts,
+    ...settling,
     watchMs: 1_000,
     now: site.now,
     wait: site.wait,

@@ -171,9 +171,9 @@ function isOwed({ cell, site, from, to, user, excused }: Course, { host, fromMs 
   const waitsForScript = cell.client === 'intent' && !user.hasGivenUp;
   if (route === 'script' && pager !== 'accepts' && from.id !== to.id && !waitsForScript) return false;
 
-  // Without clearing alerts, a client deletes a handler whose receiver is down.
+  // Without `--clear-alerts`, `apply --prune` deletes a handler whose receiver is down.
   const losesHandler = from.topic !== to.topic || from.id !== to.id;
-  if (losesHandler && pager !== 'accepts' && cell.client !== 'intent' && !clears(cell)) return false;
+  if (losesHandler && pager !== 'accepts' && cell.client === 'apply' && !clears(cell)) return false;
 
   const isExcused = excused.some((excuse) => {
     // A group's owner that has just returned waits before it sends, and the fault may end meanwhile.

@@ -330,6 +330,8 @@ export const rolloutState = z.object({
   ),
   /** The changes being rolled out. `skipped` lists the members that a change does not apply to. */
   items: z.array(definitionName.extend({ skipped: z.array(z.string()) })),
+  /** The handlers that were not deleted, because they have something left to deliver. Each is `TOPIC/ID`. */
+  keptHandlers: z.array(z.string()).exactOptional(),
   /** What happened, oldest first. */
   log: z.array(z.object({ at: z.number(), text: z.string() })),
   /** Why the changes were rolled back, or what could not be restored. Null if all is well. */
@@ -357,6 +359,12 @@ export type TunnelSettings = z.infer<typeof tunnelSettings>;
 export type ProbeStep = z.infer<typeof probeStep>;
 export type ProbeStepName = ProbeStep['id'];
 export type ProbeReport = z.infer<typeof probeReport>;
+
+/** Says which handlers a rollout has not deleted. Null if there are none. */
+export function keptHandlersText({ keptHandlers = [] }: RolloutState): string | null {
+  if (keptHandlers.length === 0) return null;
+  return `These handlers still have alerts to deliver, so they were not deleted: ${keptHandlers.join(', ')}.`;
+}
 
 /** The file name to show the user for an entry in `oldFiles`. */
 export function oldFileName({ member, kind, id, topic }: RolloutState['oldFiles'][number]): string {

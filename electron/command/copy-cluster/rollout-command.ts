@@ -5,6 +5,7 @@ import { checkTerminalRules } from '../../connections/terminal-rules.ts';
 import type { LabBridge } from '../../contract/bridge.ts';
 import {
   canRollOut,
+  keptHandlersText,
   changeName,
   type ConnectionSettings,
   type RolloutChange,
@@ -22,7 +23,7 @@ import { flag, oneOf, repeated, valued } from '../arguments/options.ts';
 import { refuse, type Output } from '../output/output.ts';
 import { ask } from '../output/questions.ts';
 import { chooseChanges, printChange } from './rollout-review.ts';
-import { printRolloutEnd, rolloutLogPrinter } from '../targets/whole-cluster.ts';
+import { printRolloutEnd, reportUnfinished, rolloutLogPrinter } from '../targets/whole-cluster.ts';
 
 const syntax = defineSyntax({
   name: 'rollout',
@@ -33,6 +34,7 @@ const syntax = defineSyntax({
     'A shared task changes everywhere at once, and all members are watched together.',
     'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',
     'Without --risky, it asks before it deletes, disables or recreates something. With --json or in a pipe, it changes nothing, and exits with 1.',
+    'A handler that still has alerts to deliver is not deleted, and the exit status is then 3.',
     'A read-only connection refuses the changes. For a production cluster, you type its name first.',
   ],
   options: {
@@ -154,6 +156,9 @@ async function rollOut(order: RolloutOrder, parts: RolloutParts): Promise<number
     output.text(finished.value.reason ?? '');
     return 1;
   }
+
+  const kept = keptHandlersText(finished.value);
+  if (kept !== null) return reportUnfinished([`${kept} Roll out again later.`], output);
 
   const othersAre = isNothingBlocked ? 'left out' : 'blocked';
   if (items.length === changes.length) output.text(`${name} has the changes.`);

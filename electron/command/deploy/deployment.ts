@@ -27,7 +27,13 @@ import { failureSummary } from '../output/markdown.ts';
 import { planText } from '../output/plan-text.ts';
 import { ruleNamer, shownPlan, withNames } from '../output/shown-plan.ts';
 import { troubleOnce } from '../output/trouble-once.ts';
-import { askToConfirm, openCluster, runRollout, type OpenedCluster } from '../targets/whole-cluster.ts';
+import {
+  askToConfirm,
+  openCluster,
+  reportUnfinished,
+  runRollout,
+  type OpenedCluster,
+} from '../targets/whole-cluster.ts';
 
 /** The options that `plan` and `apply` share. */
 export const planOptions = {
@@ -235,13 +241,6 @@ function withFlags(check: RolloutCheck, { isStrict, clearsAlerts }: DeployOrder)
 
   const text = check.of === 'alerts' ? `${check.text} They stay open, unless you add --clear-alerts.` : check.text;
   return isStrict ? { ...check, result: 'error', text: `${text} (--strict)` } : { ...check, text };
-}
-
-/** Prints what is left to do, and returns the exit code for that. */
-function reportUnfinished(left: readonly string[], output: Output): number {
-  output.event({ event: 'unfinished', left });
-  output.trouble(`this is left to do:\n  ${left.join('\n  ')}`);
-  return 3;
 }
 
 /** A checked plan, with the files and the cluster that it was made from. */

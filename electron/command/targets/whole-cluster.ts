@@ -106,6 +106,13 @@ export async function runRollout(
   return err(`${rollout.keepsSome ? 'the rest' : 'everything'} was rolled back. ${cause}`);
 }
 
+/** Prints what is left to do, and returns the exit code for that. */
+export function reportUnfinished(left: readonly string[], output: Output): number {
+  output.event({ event: 'unfinished', left });
+  output.trouble(`this is left to do:\n  ${left.join('\n  ')}`);
+  return 3;
+}
+
 /** Returns a function that prints the entries of a rollout's log that are new since its last call. */
 export function rolloutLogPrinter(
   output: Output,

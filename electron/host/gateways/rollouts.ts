@@ -133,6 +133,7 @@ export class Rollouts {
       },
       alerts,
       routes,
+      awaitsDelivery: true,
       sharesHandlers: this.options.members().isCluster,
       watchMs,
       now: Date.now,

@@ -1,7 +1,7 @@
 /** Shows a rollout's progress: each member in turn, what happened to it, and how to undo the changes. */
 import { HeartPulse, Pause, Play, ScrollText, Undo2 } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { RolloutState } from '../../../electron/contract/connections.ts';
+import { keptHandlersText, type RolloutState } from '../../../electron/contract/connections.ts';
 import type { RequestInput } from '../../../electron/contract/requests.ts';
 import { useFrame } from '../../shared/app/frame-context.tsx';
 import { useHost, useLab } from '../../shared/app/lab-context.tsx';
@@ -32,6 +32,7 @@ export function Progress({ state, onClose, onUndo }: ProgressProps): ReactElemen
   const now = useNow(1000);
   const { isNarrow } = useFrame();
   const isRunning = state.status === 'running' || state.status === 'paused';
+  const isFine = state.reason === null && keptHandlersText(state) === null;
   const watched = state.members.find((member) => member.state === 'watched')?.name;
   const order = async (wanted: RequestInput<'rollout.control'>['order']): Promise<void> => {
     await bridge.request('rollout.control', { order: wanted });
@@ -73,13 +74,13 @@ export function Progress({ state, onClose, onUndo }: ProgressProps): ReactElemen
         role="status"
         className={classes(
           'flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 px-5 py-1.5 text-md',
-          state.reason !== null && 'bg-suspect-soft',
+          !isFine && 'bg-suspect-soft',
         )}
       >
         <Icon
           of={state.reason === null ? HeartPulse : Undo2}
           size={16}
-          className={state.reason === null ? 'text-alive' : 'text-suspect'}
+          className={isFine ? 'text-alive' : 'text-suspect'}
         />
         {sentence(state, name)}
       </p>
@@ -152,9 +153,11 @@ function report(state: RolloutState, name: string): string {
   ].join('\n');
 }
 
-function sentence({ status, reason, members, items }: RolloutState, name: string): string {
-  const watched = members.find(({ state }) => state === 'watched')?.name;
-  const next = members.find(({ state }) => state === 'waiting')?.name;
+function sentence(state: RolloutState, name: string): string {
+  const { status, reason, members, items } = state;
+  const kept = keptHandlersText(state);
+  const watched = members.find((member) => member.state === 'watched')?.name;
+  const next = members.find((member) => member.state === 'waiting')?.name;
   const isNext = next === undefined ? '' : ` ${next} is next.`;
   switch (status) {
     case 'running':
@@ -164,13 +167,14 @@ function sentence({ status, reason, members, items }: RolloutState, name: string
     case 'paused':
       return `Paused.${isNext}`;
     case 'done':
+      if (kept !== null) return `${kept} ${name} has the other changes. Roll out again later.`;
       return items.some(({ skipped }) => skipped.length > 0)
         ? `Applied ${counted(items.length, 'change')} to ${name}. Each member got only the changes that apply to it.`
         : `Applied ${counted(items.length, 'change')} to all members of ${name}.`;
     case 'rolling-back':
       return `${reason ?? ''} All changes are being rolled back.`;
     case 'rolled-back':
-      return `${reason ?? ''} ${name} is back to its previous state.`;
+      return `${reason ?? ''} ${kept ?? `${name} is back to its previous state.`}`;
     case 'stuck':
       return reason ?? '';
   }

@@ -95,6 +95,16 @@ test('a stuck rollout offers the old files, and names what must be deleted', asy
   expect(next.getAllByRole('listitem').at(-1)?.textContent).toBe('queue_depth taskadded by this rollout; delete it');
 });
 
+test('a finished rollout names the handlers that it has not deleted', async () => {
+  const lab = await renderLab('rolling-out', { screen: 'tasks', views: { tasks: 'rollout' } });
+  const { connection } = lab.host.cluster.state;
+  const rollout = { ...connection.rollout, status: 'done', keptHandlers: ['ops/rule-cpu'] };
+  lab.host.cluster.set({ part: 'connection', value: { ...connection, rollout } });
+  await lab.pass(500);
+
+  expect(screen.getByText(/so they were not deleted: ops\/rule-cpu\./).role).toBe('status');
+});
+
 test('a finished rollout leads to the review of its undo', async () => {
   const lab = await renderLab('rolling-out', { screen: 'tasks', views: { tasks: 'rollout' } });
   const { connection } = lab.host.cluster.state;
