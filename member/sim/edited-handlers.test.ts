@@ -190,3 +190,33 @@ describe.for([0, 1, 2])('members are edited one by one, from member %i on', (fir
     expect(got('b')).toEqual(['CRITICAL', 'OK', 'WARNING']);
   });
 });
+
+test.for([20, 23, 27])('a waiting OK stays before its own next page if a handler is added (%i s)', async (seconds) => {
+  const { bench, cluster, refuse, got, edit } = await open(3, script('a'));
+  await bench.feed(4, { a: critical });
+  refuse('a', 'down');
+  for (const value of [ok, critical]) await bench.feed(5, { a: value });
+  await edit('a b', critical);
+  await bench.feed(seconds + 9, { a: critical });
+  cluster.world.receiver.faults.clear();
+  await bench.feed(70, { a: critical });
+
+  expect(got('a')).toEqual(['CRITICAL', 'OK', 'CRITICAL']);
+});
+
+test.for([30, 34, 38])("a member's backlog from before its upgrade ends on no old level (%i s)", async (seconds) => {
+  const sharing = [0];
+  const { bench, cluster, refuse, got } = await open(2, script('a'), sharing);
+  refuse('a', 'down');
+  await bench.feed(5, { a: critical });
+  cluster.stop(1);
+  await bench.feed(2, { a: critical });
+  sharing.push(1);
+  await cluster.start(1);
+
+  await bench.feed(8, { a: critical });
+  await bench.feed(seconds - 8, { a: ok });
+  cluster.world.receiver.faults.clear();
+  await bench.feed(70, { a: ok });
+  expect(got('a').join()).toMatch(/^(CRITICAL,)+OK$/);
+});

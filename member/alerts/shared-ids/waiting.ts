@@ -123,9 +123,13 @@ function holdingTask(
 ): string | undefined {
   const { topic, event, task, node } = ok;
   const beginningLater: string[] = [];
+  let pagesAgain = false;
 
   for (const { publication: later } of backlog ?? []) {
-    if (later.task === task && later.node === node) continue;
+    if (later.task === task && later.node === node) {
+      pagesAgain ||= later.level !== 'OK' && later.topic === topic && later.placeNs > ok.placeNs;
+      continue;
+    }
     if (later.level !== 'OK') {
       if (later.durationNs === 0n) beginningLater.push(sourceOf(later));
       continue;
@@ -135,8 +139,12 @@ function holdingTask(
     if (head !== undefined && isAbove(head.level, 'INFO') && isSelected(queue, head)) return later.task;
   }
 
+  // After an edit of a script's handlers, the rule's own next page is in another topic too.
   const counts = ({ origin }: SeenState, itsTopic: string): boolean =>
-    origin !== null && isOtherRule(state, ok, itsTopic, origin) && !beginningLater.includes(sourceOf(origin));
+    origin !== null &&
+    !(pagesAgain && sourceOf(origin) === sourceOf(ok)) &&
+    isOtherRule(state, ok, itsTopic, origin) &&
+    !beginningLater.includes(sourceOf(origin));
   const holder = worstHolder(state, feeds, event, counts)?.seen.origin?.task;
   return holder ?? state.options.scriptHeirsOf(event, queue.spec).find((heir) => heir !== task);
 }
