@@ -106,3 +106,29 @@ test("gives another path of the server no new key, but keeps one that hasn't cha
   expect(withPresentSecrets(old, moved(keys.now)).ok).toBe(false);
   expect(withPresentSecrets(old, moved(keys.old)).value).toEqual(old);
 });
+
+const keyed = (key) => `.header('X-Api-Key', '${key}')`;
+
+test.for([
+  (to, key) => `stream|alert().post().endpoint('${to}')${keyed(key)}`,
+  (to, key) => `var staging = 'https://a'\nvar prod = 'https://b'\nstream|alert().post(${to})${keyed(key)}`,
+  (to, key) => `var host = '${to}'\nstream|alert().post('https://' + host + '/h')${keyed(key)}`,
+  (to, key) => `stream|alert().exec('/bin/notify', '--token', '${key}', '--host', '${to}')`,
+  (to, key) => `stream|alert().post('${to === 'prod' ? 'https' : 'http'}://a')${keyed(key)}`,
+])('gives the present key to no other destination (%#)', (script) => {
+  const version = (to, key) => ({ script: script(to, key), vars: {} });
+
+  expect(withPresentSecrets(version('staging', keys.old), version('prod', keys.now)).ok).toBe(false);
+  expect(withPresentSecrets(version('prod', keys.old), version('prod', keys.now)).value).toEqual(
+    version('prod', keys.now),
+  );
+});
+
+test("a task's var may name the destination, and a link in a message doesn't", () => {
+  const version = (to, key, more = '') =>
+    rule(1, `.post(url)${keyed(key)}${more}`, { url: { type: 'string', value: to } });
+
+  expect(withPresentSecrets(version('https://a', keys.old), version('https://b', keys.now)).ok).toBe(false);
+  const linking = version('https://a', keys.old, ".details('https://wiki/disk')");
+  expect(withPresentSecrets(linking, version('https://a', keys.now)).value.script).toContain(keys.now);
+});

@@ -4,7 +4,7 @@
  */
 import { err, ok, type Result } from '../errors/result.ts';
 import { redacted, scriptWithoutSecrets, variableCleaner } from './find-secrets.ts';
-import { mapComments } from './script-strings.ts';
+import { mapComments, usesIn, type UsedString } from './script-strings.ts';
 import { secretsInScript } from './secret-spans.ts';
 
 interface Variable {
@@ -56,9 +56,7 @@ function inCode<Var extends Variable>(old: Texts<Var>, present: Texts<Var>): Res
   const lacking: string[] = [];
 
   // A secret must never go to a server for which it was not meant.
-  const presentHosts = hostsIn(maskedPresent);
-  const oldHosts = hostsIn(maskedOld);
-  const mayReplace = oldHosts.isSubsetOf(presentHosts);
+  const mayReplace = destinationsIn(maskedOld).symmetricDifference(destinationsIn(maskedPresent)).size === 0;
 
   // Several secrets in like places can be told apart only by their order.
   const hasSameOrder = outlineOf(maskedOld.script) === outlineOf(maskedPresent.script);
@@ -88,6 +86,7 @@ function inCode<Var extends Variable>(old: Texts<Var>, present: Texts<Var>): Res
 
   if (lacking.length > 0) return err(`the rule now has no secret for ${placesText(lacking)} of this version`);
 
+  const oldHosts = hostsIn(maskedOld);
   // A receiver that stays would refuse the alerts without its key.
   const dropped = [
     ...inPresent.flatMap(({ text, host, line }) =>
@@ -105,6 +104,21 @@ function inCode<Var extends Variable>(old: Texts<Var>, present: Texts<Var>): Res
 }
 
 const placesText = (places: readonly string[]): string => [...new Set(places)].join(' and ');
+
+/** The properties that choose a server, and a program's arguments. */
+const destinationName = /^(?:brokerName|cluster|endpoint|exec|httpPost|post|tcp|workspace|an argument|-.*)$/;
+
+/** The texts that decide where alerts go, also through variables. */
+function destinationsIn({ script, vars }: Texts<Variable>): ReadonlySet<string> {
+  const { strings, variables } = usesIn(script);
+  const isDestination = ({ name, text }: Omit<UsedString, 'from'>): boolean =>
+    destinationName.test(name) || text.includes('://');
+
+  const given = Object.entries(vars).flatMap(([name, { value }]) =>
+    (variables.get(name) ?? []).map((use) => ({ ...use, text: JSON.stringify(value ?? null) })),
+  );
+  return new Set([...strings, ...given].flatMap((one) => (isDestination(one) ? one.text : [])));
+}
 
 function hostsIn({ script, vars }: Texts<Variable>): ReadonlySet<string> {
   const text = `${script} ${JSON.stringify(vars)}`.replaceAll(redacted, '');
