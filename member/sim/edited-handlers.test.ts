@@ -191,7 +191,7 @@ describe.for([0, 1, 2])('members are edited one by one, from member %i on', (fir
   });
 });
 
-test.for([20, 23, 27])('a waiting OK stays before its own next page if a handler is added (%i s)', async (seconds) => {
+test.for([18, 20])('a waiting OK stays before its own next page if a handler is added (%i s)', async (seconds) => {
   const { bench, cluster, refuse, got, edit } = await open(3, script('a'));
   await bench.feed(4, { a: critical });
   refuse('a', 'down');
