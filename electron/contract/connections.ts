@@ -193,6 +193,8 @@ export const rolloutCheck = z.object({
   text: z.string(),
   /** True if there is a reason to doubt the change. The window does not choose such a change by default. */
   isWarning: z.boolean().optional(),
+  /** Set for a warning about open alerts that can only be ended at their receivers. */
+  isUnclearable: z.boolean().optional(),
   /** Set if the change was not tried on real data. */
   skipped: skippedTrial.optional(),
   /** Set for the evidence about one alert node: whether it was shown to work. */

@@ -233,13 +233,14 @@ async function planSilences(
 /** Applies `--clear-alerts`, which settles a warning about open alerts, and `--strict`, which makes a warning an error. */
 function withFlags(check: RolloutCheck, { isStrict, clearsAlerts }: DeployOrder): RolloutCheck {
   if (check.isWarning !== true) return check;
-  if (check.of === 'alerts' && clearsAlerts)
-    return { ...check, isWarning: false, text: `${check.text} They will be cleared.` };
+
+  const canClear = check.of === 'alerts' && check.isUnclearable !== true;
+  if (canClear && clearsAlerts) return { ...check, isWarning: false, text: `${check.text} They will be cleared.` };
   // What a change does to routes is no warning any more once it has been applied.
   if (isStrict && check.of === 'merge')
     return { ...check, result: 'error', text: `${check.text} (--strict) To accept this once, apply without --strict.` };
 
-  const text = check.of === 'alerts' ? `${check.text} They stay open, unless you add --clear-alerts.` : check.text;
+  const text = canClear ? `${check.text} They stay open, unless you add --clear-alerts.` : check.text;
   return isStrict ? { ...check, result: 'error', text: `${text} (--strict)` } : { ...check, text };
 }
 

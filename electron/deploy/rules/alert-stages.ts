@@ -14,6 +14,7 @@ import { mayHaveRaised, type OpenAlert } from '../../../member/health/routes/con
 import { Outlines } from '../routes/outlines.ts';
 import { fetchOpenEvents } from '../server/open-events.ts';
 import { failureCause } from '../server/read-failure.ts';
+import { fetchWaitingOks } from '../server/waiting-oks.ts';
 import { fewOf, type RuleCluster, type RuleRun, type Stage } from './rule-run.ts';
 
 export interface RuleAlerts {
@@ -68,6 +69,22 @@ export async function fetchRuleAlerts(
       const found = { ...ruleAlertOf(alert), ...(ownTasks && { ownTasks }) };
       alerts.set(key, { ...found, members: [...members, member], canClear: canClear && found.canClear });
     }
+  }
+  return { alerts: [...alerts.values()], unknown };
+}
+
+/** The alerts of these tasks that have ended, but whose OK a handler in the script has yet to deliver. */
+export async function fetchUnendedAlerts(cluster: RuleCluster, { tasks, topics }: AlertScope): Promise<RuleAlerts> {
+  const alerts = new Map<string, RuleAlert>();
+  let unknown: RuleFailure | null = null;
+
+  for (const member of topics.some((topic) => isOfScript({ topic })) ? cluster.answering() : []) {
+    const oks = await fetchWaitingOks(cluster.api(member));
+    if (!oks.ok) unknown ??= { member, message: failureCause(oks.error) };
+
+    for (const alert of oks.ok ? oks.value : [])
+      if (tasks === 'all' || tasks.includes(alert.task))
+        alerts.set(firingKey(alert), { ...alert, members: [member], canClear: false });
   }
   return { alerts: [...alerts.values()], unknown };
 }

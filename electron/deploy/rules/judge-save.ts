@@ -10,6 +10,8 @@ export interface JudgedSave {
   readonly isMoved: boolean;
   /** The alert with its reason. Undefined if the new version can still end it. */
   readonly leftBehind: (alert: RuleAlert) => RuleAlert | undefined;
+  /** Whether the script loses the handler that has sent this alert. */
+  readonly losesReceiver: (alert: RuleAlert) => boolean;
 }
 
 /** Null if the save can leave no alert behind, so that none need be read. */
@@ -29,6 +31,7 @@ export async function judgeSave({ content, replaced = [] }: IntentOf<'save'>): P
   return {
     affected: { tasks: gone.map(({ id }) => id), topics: [...topicsOf(gone)] },
     isMoved: topicsOf(gone).symmetricDifference(topicsOf(running)).size > 0,
+    losesReceiver: (alert) => consequenceFor(alert)?.kind === 'receiver-lost',
     leftBehind(alert) {
       const found = consequenceFor(alert);
       if (found === null) return undefined;

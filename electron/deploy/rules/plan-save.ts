@@ -20,6 +20,7 @@ import {
   keptAlerts,
   clearStages,
   fetchRuleAlerts,
+  fetchUnendedAlerts,
   handOver,
   isOfScript,
   noAlerts,
@@ -126,10 +127,26 @@ export async function planSave(cluster: RuleCluster, intent: Save): Promise<Resu
     retry,
     stages,
     unread,
-    alerts,
-    unknown: open.unknown,
+    ...(await withMisdirectedOks(cluster, judged, { alerts, unknown: open.unknown })),
     leaving: oldHandler === undefined ? [] : [oldHandler],
   });
+}
+
+/** Adds the alerts whose OK still waits for an address that the script loses. */
+async function withMisdirectedOks(
+  cluster: RuleCluster,
+  judged: JudgedSave | null,
+  open: RuleAlerts,
+): Promise<RuleAlerts> {
+  if (judged === null) return open;
+
+  const { alerts, unknown } = await fetchUnendedAlerts(cluster, judged.affected);
+  const openKeys = new Set(open.alerts.map(firingKey));
+  const lost = alerts.filter((alert) => !openKeys.has(firingKey(alert)) && judged.losesReceiver(alert));
+  return {
+    alerts: [...open.alerts, ...lost.flatMap((alert) => judged.leftBehind(alert) ?? [])],
+    unknown: open.unknown ?? unknown,
+  };
 }
 
 /** Whether the rule stays in the topic of its old handler, so that only its receiver changes. */
