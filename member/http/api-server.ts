@@ -328,7 +328,8 @@ async function serve(
   const isOutsider = options.refusalForOthers !== undefined && (await isOutside(request, options.ownerGate));
   const isShutOut = isOutsider && found.route?.isForEverybody !== true;
   const postedType = method === 'POST' ? request.headers['content-type'] : undefined;
-  const arrival = { path, host, origin, site: typeof site === 'string' ? site : undefined, postedType };
+  const isMarked = request.headers['x-requested-with'] !== undefined;
+  const arrival = { path, host, origin, site: typeof site === 'string' ? site : undefined, postedType, isMarked };
   const refused = isShutOut ? options.refusalForOthers : refusal(options.origins, arrival);
   if (refused !== undefined) {
     request.resume();

@@ -41,6 +41,8 @@ test.each<[string, Partial<Arrival>, string]>([
 test.for([
   ['over HTTPS', {}, true, true],
   ['over HTTP', { site: undefined, postedType: 'application/json;charset=UTF-8' }, true, true],
+  ['as text over HTTPS', { postedType: 'text/plain' }, true, true],
+  ['as marked text over HTTP', { site: undefined, postedType: 'text/plain', isMarked: true }, true, true],
   ['without logins', {}, false, false],
   ['from another site', { site: 'cross-site' }, true, false],
   ['from another port', { site: 'same-site' }, true, false],

@@ -8,9 +8,9 @@
  * names it advertises and those in `allowed-origins`. Writes and pings may use any host name, so that data keeps
  * flowing through aliases and proxies. `["*"]` turns all of this off, as in 1.5.4.
  *
- * Chronograf's proxy passes on the `Origin` of its own page. So a member with logins takes JSON from any origin that
- * the browser doesn't call foreign. Another page would need a preflight for JSON, which is refused, and one that has
- * rebound its name has no login.
+ * Chronograf's proxy passes on the `Origin` of its own page. So a member with logins takes what the browser calls
+ * same-origin. Over plain HTTP, the browser doesn't say, and the member takes what another page could send only after
+ * a preflight, which is refused. A page that has rebound its name has no login.
  */
 export interface OriginSettings {
   /** Allowed origins or plain host names. `*` disables the check, which matches the behaviour of Kapacitor 1.5.4. */
@@ -32,6 +32,8 @@ export interface Arrival {
   readonly site: string | undefined;
   /** The `Content-Type` of a POST. */
   readonly postedType?: string | undefined;
+  /** Whether it has the header `X-Requested-With`. */
+  readonly isMarked?: boolean;
 }
 
 /** Writes, pings and monitoring requests may use any host name, so that aliases, tunnels and proxies work. */
@@ -43,11 +45,11 @@ const address = /^(\d{1,3}(\.\d{1,3}){3}|\[[\da-f:.]+(%[^\]]*)?\])$/;
 /** Returns the reason for rejecting the request, or undefined if it is allowed. */
 export function refusal({ allowedOrigins, hosts, hasLogins }: OriginSettings, arrival: Arrival): string | undefined {
   if (allowedOrigins.includes('*')) return undefined;
-  const { path, host, origin, site, postedType = '' } = arrival;
+  const { path, host, origin, site, postedType = '', isMarked = false } = arrival;
   if (host !== undefined && !forAnyHost.test(path) && !isKnownHost(host, hosts, allowedOrigins))
     return `host ${host} is not a name of this member; add it to [http] allowed-origins to allow it`;
 
-  const isOwnPage = hasLogins && (site ?? 'same-origin') === 'same-origin' && json.test(postedType);
+  const isOwnPage = hasLogins && (site === undefined ? isMarked || json.test(postedType) : site === 'same-origin');
   if (origin !== undefined)
     return isOwnPage || allowedOrigins.includes(origin)
       ? undefined
