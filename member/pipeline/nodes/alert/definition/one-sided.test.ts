@@ -8,7 +8,9 @@ const where = (condition) => `var limit = 90\nstream|from()|where(lambda: ${cond
 const window = '|window().period(1m).every(1m)';
 
 test.for([
-  [where('"v" > limit'), '"v" > 95', true],
+  [where('"v" > limit'), '"v" > 80', true],
+  [`stream|from()|stateCount(lambda: "v" > 90)|where(lambda: "state_count" > 0)`, '"state_count" > 2', true],
+  [`stream|from()|stateDuration(lambda: "v" > 90)|where(lambda: "state_duration" >= 2)`, '"v" > 90', true],
   [where('"a" == 1'), 'TRUE', true],
   [where(`isPresent("v") AND "state" == 'down'`), `"state" == 'down'`, true],
   [where('"errors" > 0'), '"errors" > 0', true],
@@ -19,6 +21,11 @@ test.for([
   [query('count(v)', 'code >= 500'), '"count" > 5', true],
 
   [where('"v" > 0'), '"v" > 90', false],
+  [where('"v" > 1'), '"v" > 90', false],
+  [where('"v" < 150'), '"v" < 5', false],
+  [`${where('"v" >= 1 AND "v" <= 150')}${window}|mean('v')`, '"mean" > 90', false],
+  [`${where('"v" >= 1')}${window}|stddev('v')`, '"stddev" > 0.5', false],
+  [query('mean(v)', 'v > 1'), '"mean" > 90', false],
   [where('"v" <= 100'), '"v" > 90', false],
   [where('"total" > 1000000'), '"v" > 90', false],
   [where('hour("time") >= 8'), '"v" > 90', false],
