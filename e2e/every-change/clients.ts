@@ -50,6 +50,8 @@ export interface Order extends Pick<Draws, 'answers' | 'isDiskFull'> {
   readonly to: Version;
   /** Whether the user cancels once a member has the change. */
   readonly rollsBack: boolean;
+  /** How long a rollout watches each member. */
+  readonly watchMs?: number;
   readonly members: readonly (ReachedMember & { readonly transport: Transport })[];
   /** What the user has been told so far. A client that is killed later has still said it. */
   readonly said: string[];
@@ -95,7 +97,7 @@ const rollout: Client = {
 };
 
 async function rollOut(
-  { site, members: reached, rollsBack, said }: Order,
+  { site, members: reached, rollsBack, said, watchMs = 1_000 }: Order,
   settling: Pick<RolloutOptions, 'clearsAlerts' | 'awaitsDelivery'>,
   compare: (members: readonly FetchedMember[]) => readonly Change[],
 ): Promise<void> {
@@ -124,7 +126,7 @@ async function rollOut(
     sharesHandlers: members.length > 1,
     alerts,
     ...settling,
-    watchMs: 1_000,
+    watchMs,
     now: site.now,
     wait: site.wait,
     record: async () => ok(undefined),

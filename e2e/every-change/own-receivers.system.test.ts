@@ -7,8 +7,9 @@ import { Outlines } from '../../electron/deploy/routes/outlines.ts';
 import { listFiring } from '../../member/api/routes/alerts.ts';
 import { createTask, deleteTask } from '../../member/api/routes/tasks.ts';
 import { clearEvent, createHandler } from '../../member/api/routes/topics.ts';
+import { clients } from './clients.ts';
 import { openEngine } from './engine.ts';
-import { changes, taskOf } from './rules.ts';
+import { changes, ruleHandlerOf, taskOf } from './rules.ts';
 
 const [first] = changes.limit;
 const ids = ['jobs', 'other'];
@@ -234,4 +235,28 @@ test.for(cases)("a rule's former destination gets its OK (%j, %s)", async ([shap
   for (const one of ids) site.recover(hostOf[one]);
   await site.pass(15_000);
   expect(told().slice(0, 2)).toEqual(['CO', 'CO']);
+});
+
+test.for([2, 3])('a rule that runs under both names for a while is taken over, on %i members', async (count) => {
+  const { site, send, members } = await openEngine(count, false);
+  const [from, to] = changes.rename;
+  const wiring = { route: 'by task name' };
+  await send(createHandler('ops', ruleHandlerOf(from)));
+  for (const member of members) await send(createTask(taskOf(from, wiring)), member);
+  await site.pass(5_000);
+  site.fail('a');
+  await site.pass(5_000);
+
+  const said = [];
+  const reached = site.names.map((name) => ({ name, api: site.client(name) }));
+  const order = { site, wiring, from, to, members: reached, said, answers: { alerts: 'end' }, watchMs: 8_000 };
+  await site.finish(clients.apply.run(order));
+  await site.pass(30_000);
+  const told = () => site.pages.map(({ event }) => event.level[0]).join('');
+  expect(told()).toMatch(/^C+$/);
+  expect(said.join()).not.toMatch(/cleared|stay open/);
+
+  site.recover('a');
+  await site.pass(15_000);
+  expect(told()).toMatch(/^C+O+$/);
 });

@@ -1,7 +1,7 @@
 /** A rollout deletes a rule's handler while its pager is down. What waits there must still arrive. */
 import { describe, expect, test } from 'vitest';
 import { createTask } from '../../member/api/routes/tasks.ts';
-import { createHandler, listHandlers } from '../../member/api/routes/topics.ts';
+import { clearEvent, createHandler, listHandlers } from '../../member/api/routes/topics.ts';
 import { clients } from './clients.ts';
 import { openEngine } from './engine.ts';
 import { changes, ruleHandlerOf, taskOf } from './rules.ts';
@@ -33,7 +33,15 @@ describe.for([
 
     const told = (id) => site.pages.filter(({ event }) => event.id === id).map(({ event }) => event.level);
     const { handlers } = await send(listHandlers('ops'));
-    return { said: said.join('\n'), a: told('job:a'), b: told('job:b'), handlers: handlers.map(({ id }) => id) };
+    return {
+      site,
+      send,
+      told,
+      said: said.join('\n'),
+      a: told('job:a'),
+      b: told('job:b'),
+      handlers: handlers.map(({ id }) => id),
+    };
   }
 
   test.for(['rename', 'delete'])('%s keeps the handler, and says so', async (change) => {
@@ -41,6 +49,15 @@ describe.for([
 
     expect({ a, b }).toEqual({ a: ['CRITICAL', 'OK'], b: ['CRITICAL'] });
     expect(said).toContain('The handler ops/rule-jobs stays, because it is still trying to send.');
+  });
+
+  test("a deleted rule's handler stays for the clear that the rollout advises", async () => {
+    const { site, send, told, said } = await rollOut(changes.delete, 'accepts');
+    expect(said).toContain('send OK with kapacitor clear');
+
+    await send(clearEvent('ops', 'job:b'));
+    await site.pass(5_000);
+    expect(told('job:b')).toEqual(['CRITICAL', 'OK']);
   });
 
   test('a handler that has delivered is deleted', async () => {
