@@ -208,7 +208,8 @@ test.for(cases)(
 
     await send(clearEvent('ops', 'site'));
     await site.pass(5_000);
-    expect(told().slice(0, 2)).toEqual(['CO', 'CO']);
+    // The clear is about the rule that has fired last. If that is the deleted one, the other's incident goes on.
+    expect(told().slice(0, 2)).toEqual(id === 'other' ? ['C', 'CO'] : ['CO', 'CO']);
   },
 );
 
