@@ -28,6 +28,8 @@ export interface Inhibitor {
   readonly tags: Readonly<Record<string, string>>;
   /** Whether that alert is open, and not stale. */
   readonly isActive: () => boolean;
+  /** The place of that alert's last event on this member. */
+  readonly lastEventNs?: (() => bigint) | undefined;
 }
 
 export class Inhibitors {
@@ -50,14 +52,18 @@ export class Inhibitors {
     if (known?.size === 0) this.#byCategory.delete(inhibitor.category);
   }
 
-  /** The alert of an active inhibitor for this category whose tags all match the event's. */
-  find(category: string, tags: Readonly<Record<string, string>>): InhibitingAlert | undefined {
+  /**
+   * The alert of an active inhibitor for this category whose tags all match the event's. With `sinceNs`, one that has
+   * ended since then counts too.
+   */
+  find(category: string, tags: Readonly<Record<string, string>>, sinceNs?: bigint): InhibitingAlert | undefined {
     const known = this.#byCategory.get(category);
     if (known === undefined) return undefined;
 
     for (const inhibitor of known) {
+      const { isActive, lastEventNs } = inhibitor;
       if (
-        inhibitor.isActive() &&
+        (isActive() || (sinceNs !== undefined && lastEventNs !== undefined && lastEventNs() >= sinceNs)) &&
         Object.entries(inhibitor.tags).every(([name, value]) => (ownOf(tags, name) ?? '') === value)
       )
         return inhibitor.alert;

@@ -66,11 +66,16 @@ function coldFor({ context }: AlertScope, state: AlertState): number {
   return context.warmUp.coldFor(state.group.number, state.data.time, context.environment.clock.monotonicMs());
 }
 
-export function isInhibited({ context, traits: { category } }: AlertScope, { identity, group }: AlertState): boolean {
+/** See `Inhibitors.find` for `sinceNs`. */
+export function isInhibited(
+  { context, traits: { category } }: AlertScope,
+  { identity, group }: AlertState,
+  sinceNs?: bigint,
+): boolean {
   if (category === '') return false;
 
   const tags = identity.named?.tags ?? group.tags;
-  return context.environment.alerts.inhibitors.find(category, tags.toRecord()) !== undefined;
+  return context.environment.alerts.inhibitors.find(category, tags.toRecord(), sinceNs) !== undefined;
 }
 
 function newestOf({ states }: AlertGroups): AlertState | undefined {

@@ -20,7 +20,10 @@ export class InhibitingGroups {
   /** Call this for a new group. Its own inhibitors replace borrowed ones. */
   add(state: AlertState): void {
     const { group, identity } = state;
-    const inhibitors = this.#register(identity.id, group.tags.toRecord(), () => this.#isActive(state));
+    const inhibitors = this.#register(identity.id, group.tags.toRecord(), {
+      isActive: () => this.#isActive(state),
+      lastEventNs: () => state.published.sentNs,
+    });
     this.#own.set(group, inhibitors);
 
     this.#remove(this.#borrowed.get(group.id));
@@ -37,7 +40,7 @@ export class InhibitingGroups {
       if (origin === null || !isOwnEvent(this.#scope, topic, origin)) continue;
       if (isKnown(origin.group) || this.#borrowed.has(origin.group)) continue;
 
-      const borrowed = this.#register(id, origin.tags, () => live.topics.isFiring(topic, id, 0n));
+      const borrowed = this.#register(id, origin.tags, { isActive: () => live.topics.isFiring(topic, id, 0n) });
       this.#borrowed.set(origin.group, borrowed);
     }
   }
@@ -64,13 +67,17 @@ export class InhibitingGroups {
     return live?.topics.isFiring(topics.topic, state.identity.id, placeAfterSeconds(state.data.time)) === true;
   }
 
-  #register(id: string, groupTags: Inhibitor['tags'], isActive: () => boolean): readonly Inhibitor[] {
+  #register(
+    id: string,
+    groupTags: Inhibitor['tags'],
+    activity: Pick<Inhibitor, 'isActive' | 'lastEventNs'>,
+  ): readonly Inhibitor[] {
     const { taskId, alerts } = this.#scope.context.environment;
     const alert = { task: taskId, id };
 
     return this.#scope.node.inhibits.map(({ category, equalTags }) => {
       const tags = Object.fromEntries(equalTags.map((tag) => [tag, ownOf(groupTags, tag) ?? '']));
-      return alerts.inhibitors.add({ category, alert, tags, isActive });
+      return alerts.inhibitors.add({ category, alert, tags, ...activity });
     });
   }
 }
