@@ -39,12 +39,12 @@ test('leaves secrets that have only changed places', () => {
   expect(withPresentSecrets(old, rule(2, both(keys.other, keys.old))).value).toEqual(old);
 });
 
-test('gives each server its own present key, although the handlers have changed places', () => {
+test('pairs no keys if the handlers have changed places', () => {
   const to = (host, key) => places.header(key).replace('hooks', host);
   const old = rule(1, to('a', keys.old) + to('b', keys.old));
   const present = rule(2, to('b', keys.other) + to('a', keys.now));
 
-  expect(withPresentSecrets(old, present).value).toEqual(rule(1, to('a', keys.now) + to('b', keys.other)));
+  expect(withPresentSecrets(old, present).ok).toBe(false);
 });
 
 test('pairs several new keys for one server only if their nodes have kept their order', () => {
@@ -131,4 +131,17 @@ test("a task's var may name the destination, and a link in a message doesn't", (
   expect(withPresentSecrets(version('https://a', keys.old), version('https://b', keys.now)).ok).toBe(false);
   const linking = version('https://a', keys.old, ".details('https://wiki/disk')");
   expect(withPresentSecrets(linking, version('https://a', keys.now)).value.script).toContain(keys.now);
+});
+
+test.for([
+  [".post(url1).header('X-Auth', token).post(url2)", ".post(url1).post(url2).header('X-Auth', token)"],
+  [
+    `.post(url1)${keyed(keys.old)}.post(url2)${keyed(keys.old)}`,
+    `.post(url2)${keyed(keys.now)}.post(url1)${keyed(keys.other)}`,
+  ],
+])('gives no key to a server that it has not belonged to (%#)', ([before, after]) => {
+  const urls = "var url1 = 'https://a'\nvar url2 = 'https://b'";
+  const version = (token, calls) => ({ script: `${urls}\nvar token = '${token}'\nstream|alert()${calls}`, vars: {} });
+
+  expect(withPresentSecrets(version(keys.old, before), version(keys.now, after)).ok).toBe(false);
 });

@@ -4,7 +4,7 @@
  */
 import { err, ok, type Result } from '../errors/result.ts';
 import { redacted, scriptWithoutSecrets, variableCleaner } from './find-secrets.ts';
-import { mapComments, usesIn, type UsedString } from './script-strings.ts';
+import { callsOf, mapComments, usesIn, type UsedString } from './script-strings.ts';
 import { secretsInScript } from './secret-spans.ts';
 
 interface Variable {
@@ -56,7 +56,9 @@ function inCode<Var extends Variable>(old: Texts<Var>, present: Texts<Var>): Res
   const lacking: string[] = [];
 
   // A secret must never go to a server for which it was not meant.
-  const mayReplace = destinationsIn(maskedOld).symmetricDifference(destinationsIn(maskedPresent)).size === 0;
+  const mayReplace =
+    destinationsIn(maskedOld).symmetricDifference(destinationsIn(maskedPresent)).size === 0 &&
+    callsOf(maskedOld.script, sendingCall).join() === callsOf(maskedPresent.script, sendingCall).join();
 
   // Several secrets in like places can be told apart only by their order.
   const hasSameOrder = outlineOf(maskedOld.script) === outlineOf(maskedPresent.script);
@@ -108,6 +110,9 @@ const placesText = (places: readonly string[]): string => [...new Set(places)].j
 /** The properties that choose a server, and a program's arguments. */
 const destinationName = /^(?:brokerName|cluster|endpoint|exec|httpPost|post|tcp|workspace|an argument|-.*)$/;
 
+/** The order of these says which key goes to which server. */
+const sendingCall = /^(?:brokerName|cluster|endpoint|exec|header|httpPost|post|tcp|workspace)$/;
+
 /** The texts that decide where alerts go, also through variables. */
 function destinationsIn({ script, vars }: Texts<Variable>): ReadonlySet<string> {
   const { strings, variables } = usesIn(script);
@@ -127,7 +132,7 @@ function hostsIn({ script, vars }: Texts<Variable>): ReadonlySet<string> {
 
 /** The script without its spaces and its numbers, except those in strings. */
 function outlineOf(script: string): string {
-  return script.replaceAll(/('[^']*')|\/\/|[\s\d]/g, '$1');
+  return script.replaceAll(/('[^']*')|\/\/|\s|\b\d+/g, '$1');
 }
 
 /** A script's secrets, and the texts around them. A mask counts as a secret. */

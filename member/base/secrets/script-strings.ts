@@ -72,6 +72,17 @@ export function usesIn(script: string): ScriptUses {
   return { ...followed(withPublicTopics(others), declared), sums, declared, dataVariables: data.variables, isData };
 }
 
+/** Each call of these properties or nodes with its arguments, such as `post(url)`, in the script's order. */
+export function callsOf(script: string, names: RegExp): readonly string[] {
+  const tokens = tokensOf(script);
+  return tokens.flatMap(({ text }, index) => {
+    if (!names.test(text) || tokens[index + 1]?.text !== '(') return [];
+
+    const given = argumentsAt(tokens, index + 2).map((sum) => sum.map((operand) => operand.text).join('+'));
+    return `${text}(${given.join()})`;
+  });
+}
+
 /** Everybody sees a topic's name. So a hint in the name of a header is not enough for a variable that is both. */
 function withPublicTopics(uses: readonly (readonly [Token, Use])[]): (readonly [Token, Use])[] {
   const topics = new Set(uses.filter(([, { name }]) => name === 'topic').map(([{ text }]) => text));
