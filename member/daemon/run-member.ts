@@ -265,7 +265,6 @@ function apiOptions(
     ...(http['auth-enabled'] || isOpenedOnPurpose ? {} : { refusalForOthers: protectedModeText(mistyped) }),
     origins: {
       allowedOrigins: http['allowed-origins'],
-      hasLogins: http['auth-enabled'],
       hosts: [config.hostname, ...Object.values(addresses).map(({ advertise }) => advertise.host)],
     },
   };

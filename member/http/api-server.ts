@@ -327,9 +327,7 @@ async function serve(
   const { host, origin, 'sec-fetch-site': site } = request.headers;
   const isOutsider = options.refusalForOthers !== undefined && (await isOutside(request, options.ownerGate));
   const isShutOut = isOutsider && found.route?.isForEverybody !== true;
-  const postedType = method === 'POST' ? request.headers['content-type'] : undefined;
-  const isMarked = request.headers['x-requested-with'] !== undefined;
-  const arrival = { path, host, origin, site: typeof site === 'string' ? site : undefined, postedType, isMarked };
+  const arrival = { path, host, origin, site: typeof site === 'string' ? site : undefined };
   const refused = isShutOut ? options.refusalForOthers : refusal(options.origins, arrival);
   if (refused !== undefined) {
     request.resume();

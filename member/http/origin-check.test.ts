@@ -38,22 +38,6 @@ test.each<[string, Partial<Arrival>, string]>([
   expect(refusal(settings, { ...request, ...changes })).toContain(reason);
 });
 
-test.for([
-  ['over HTTPS', {}, true, true],
-  ['over HTTP', { site: undefined, postedType: 'application/json;charset=UTF-8' }, true, true],
-  ['as text over HTTPS', { postedType: 'text/plain' }, true, true],
-  ['as marked text over HTTP', { site: undefined, postedType: 'text/plain', isMarked: true }, true, true],
-  ['without logins', {}, false, false],
-  ['from another site', { site: 'cross-site' }, true, false],
-  ['from another port', { site: 'same-site' }, true, false],
-  ['as a form', { site: undefined, postedType: 'text/plain; application/json' }, true, false],
-  ['as a preflight', { site: undefined, postedType: undefined }, true, false],
-  ['under a rebound name', { host: 'rebound.example' }, true, false],
-])("what Chronograf's page posts through its proxy %s", ([, changes, hasLogins, isAccepted]) => {
-  const posted = { ...request, origin: 'https://chronograf:8888', site: 'same-origin', postedType: 'application/json' };
-  expect(refusal({ ...settings, hasLogins }, { ...posted, ...changes }) === undefined).toBe(isAccepted);
-});
-
 test('"*" allows every origin, as in 1.5.4', () => {
   expect(refusal({ allowedOrigins: ['*'], hosts: [] }, { ...request, origin: 'http://evil.example' })).toBeUndefined();
 });

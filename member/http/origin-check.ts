@@ -7,10 +7,6 @@
  * cross-site, and requests for a host name it doesn't know. It knows every IP address, `localhost`, its `hostname`, the
  * names it advertises and those in `allowed-origins`. Writes and pings may use any host name, so that data keeps
  * flowing through aliases and proxies. `["*"]` turns all of this off, as in 1.5.4.
- *
- * Chronograf's proxy passes on the `Origin` of its own page. So a member with logins takes what the browser calls
- * same-origin. Over plain HTTP, the browser doesn't say, and the member takes what another page could send only after
- * a preflight, which is refused. A page that has rebound its name has no login.
  */
 export interface OriginSettings {
   /** Allowed origins or plain host names. `*` disables the check, which matches the behaviour of Kapacitor 1.5.4. */
@@ -20,7 +16,6 @@ export interface OriginSettings {
    * accepted.
    */
   readonly hosts: readonly string[];
-  readonly hasLogins: boolean;
 }
 
 /** The parts of a request that show where it came from. Missing headers are undefined. */
@@ -30,28 +25,21 @@ export interface Arrival {
   readonly origin: string | undefined;
   /** The `Sec-Fetch-Site` header. Browsers send it even when they omit `Origin`, as they do when loading an image. */
   readonly site: string | undefined;
-  /** The `Content-Type` of a POST. */
-  readonly postedType?: string | undefined;
-  /** Whether it has the header `X-Requested-With`. */
-  readonly isMarked?: boolean;
 }
 
 /** Writes, pings and monitoring requests may use any host name, so that aliases, tunnels and proxies work. */
 const forAnyHost =
   /^(\/kapacitor\/v1(preview)?)?\/(write|ping)$|^\/(health|ready|metrics|api\/v2\/write|api\/v3\/write_lp)$/;
-const json = /^application\/json(?: ?;|$)/i;
 const address = /^(\d{1,3}(\.\d{1,3}){3}|\[[\da-f:.]+(%[^\]]*)?\])$/;
 
 /** Returns the reason for rejecting the request, or undefined if it is allowed. */
-export function refusal({ allowedOrigins, hosts, hasLogins }: OriginSettings, arrival: Arrival): string | undefined {
+export function refusal({ allowedOrigins, hosts }: OriginSettings, arrival: Arrival): string | undefined {
   if (allowedOrigins.includes('*')) return undefined;
-  const { path, host, origin, site, postedType = '', isMarked = false } = arrival;
+  const { path, host, origin, site } = arrival;
   if (host !== undefined && !forAnyHost.test(path) && !isKnownHost(host, hosts, allowedOrigins))
     return `host ${host} is not a name of this member; add it to [http] allowed-origins to allow it`;
-
-  const isOwnPage = hasLogins && (site === undefined ? isMarked || json.test(postedType) : site === 'same-origin');
   if (origin !== undefined)
-    return isOwnPage || allowedOrigins.includes(origin)
+    return allowedOrigins.includes(origin)
       ? undefined
       : `origin ${origin} is not allowed; add it to [http] allowed-origins to allow it`;
   return site === 'cross-site' ? 'requests from other web pages are not allowed' : undefined;
