@@ -151,8 +151,9 @@ test('the everyday screens, for the manual', async ({ fresh }) => {
 
   await page.setViewportSize({ ...manualSize, height: 560 });
   await lab.goTo('Tasks');
-  // The last cell has the points per second, which take two reads.
-  await expect(lab.tasks.task('disk_full')).toHaveText(/[1-9][\d.]*$/, { timeout: 60_000 });
+  // The cell before the last has the points per second, which take two reads.
+  const rate = lab.tasks.task('disk_full').getByRole('gridcell').nth(-2);
+  await expect(rate).toHaveText(/^[1-9]/, { timeout: 60_000 });
   await takeForManual(page, 'task-list');
 
   await lab.goTo('Topics and handlers');
