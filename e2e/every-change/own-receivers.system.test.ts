@@ -85,7 +85,7 @@ const shapes = [
   [3, true],
 ];
 /** `jobs` pages first, so the topic lists the ID under `other`. */
-const cases = shapes.flatMap((shape) => ids.map((id) => [shape, id]));
+const cases = shapes.flatMap((shape) => ids.map((id) => ({ shape, id })));
 const hostOf = { jobs: 'a', other: 'b' };
 const partnerOf = { jobs: 'other', other: 'jobs' };
 /** What `told` returns, given the story of this rule's receiver, its partner's and that of both. */
@@ -118,16 +118,16 @@ async function expectOnlyOwnOk({ site, send, told }, id) {
   expect((await send(listFiring)).alerts).toEqual([]);
 }
 
-test.for(cases.flatMap((one) => ['ops', 'next'].map((topic) => [...one, topic])))(
-  "deleting a rule and ending its alert gives only that rule's receiver an OK (%j, %s, %s)",
-  async ([shape, id, topic]) => {
+test.for(cases.flatMap((one) => ['ops', 'next'].map((topic) => ({ ...one, topic }))))(
+  "deleting a rule and ending its alert gives only that rule's receiver an OK (%j)",
+  async ({ shape, id, topic }) => {
     const opened = await bothFiring(shape, topic);
     expect(await opened.change({ id, topics: ['ops'], kind: 'delete' })).toMatchObject({ failures: [], left: [] });
     await expectOnlyOwnOk(opened, id);
   },
 );
 
-test.for(cases)('so does a project that drops the rule, and clears its alerts (%j, %s)', async ([shape, id]) => {
+test.for(cases)('so does a project that drops the rule, and clears its alerts (%j)', async ({ shape, id }) => {
   const opened = await bothFiring(shape);
   const { site, send } = opened;
   const members = (await site.finish(readMembers([{ name: site.names[0], api: site.client(site.names[0]) }]))).value;
@@ -145,31 +145,28 @@ test.for(cases)('so does a project that drops the rule, and clears its alerts (%
   await expectOnlyOwnOk(opened, id);
 });
 
-test.for(cases)(
-  'a rule that is disabled with its alert ended pages again when enabled (%j, %s)',
-  async ([shape, id]) => {
-    const { site, change, told } = await bothFiring(shape);
-    const partner = partnerOf[id];
-    expect(await change({ id, topics: ['ops'], kind: 'disable' })).toMatchObject({ failures: [], left: [] });
-    await site.pass(10_000);
+test.for(cases)('a rule that is disabled with its alert ended pages again when enabled (%j)', async ({ shape, id }) => {
+  const { site, change, told } = await bothFiring(shape);
+  const partner = partnerOf[id];
+  expect(await change({ id, topics: ['ops'], kind: 'disable' })).toMatchObject({ failures: [], left: [] });
+  await site.pass(10_000);
 
-    // The other rule's restart must not take that clear for its own. Its next fault then hides the clear.
-    for (const kind of ['disable', 'enable']) await change({ id: partner, topics: ['ops'], kind }, 'keep');
-    await site.pass(2_000);
-    expect(told().slice(0, 2)).toEqual(stories(id, 'CO', 'C').slice(0, 2));
-    site.recover(hostOf[partner]);
-    await site.pass(10_000);
-    site.fail(hostOf[partner]);
-    await site.pass(5_000);
+  // The other rule's restart must not take that clear for its own. Its next fault then hides the clear.
+  for (const kind of ['disable', 'enable']) await change({ id: partner, topics: ['ops'], kind }, 'keep');
+  await site.pass(2_000);
+  expect(told().slice(0, 2)).toEqual(stories(id, 'CO', 'C').slice(0, 2));
+  site.recover(hostOf[partner]);
+  await site.pass(10_000);
+  site.fail(hostOf[partner]);
+  await site.pass(5_000);
 
-    await change({ id, kind: 'enable' });
-    await site.pass(15_000);
-    expect(told().slice(0, 2)).toEqual(['COC', 'COC']);
-    expect(told()[2]).toMatch(/OCC$/);
-  },
-);
+  await change({ id, kind: 'enable' });
+  await site.pass(15_000);
+  expect(told().slice(0, 2)).toEqual(['COC', 'COC']);
+  expect(told()[2]).toMatch(/OCC$/);
+});
 
-test.for(cases)('a running rule that is cleared alone pages again, and ends no other (%j, %s)', async ([shape, id]) => {
+test.for(cases)('a running rule that is cleared alone pages again, and ends no other (%j)', async ({ shape, id }) => {
   const { site, send, told } = await bothFiring(shape);
   await send(clearEvent('ops', 'site', { task: id }));
   await site.pass(15_000);
@@ -198,22 +195,19 @@ test("a cluster with an earlier member refuses to clear one task's alert", async
   expect(told()).toEqual(['C', 'C', 'CC']);
 });
 
-test.for(cases)(
-  "a deleted rule's receiver gets the OK of an alert that was kept open (%j, %s)",
-  async ([shape, id]) => {
-    const { site, send, change, told } = await bothFiring(shape);
-    await change({ id, topics: ['ops'], kind: 'delete' }, 'keep');
-    for (const one of ids) site.mute(hostOf[one]);
-    await site.pass(30_000);
+test.for(cases)("a deleted rule's receiver gets the OK of an alert that was kept open (%j)", async ({ shape, id }) => {
+  const { site, send, change, told } = await bothFiring(shape);
+  await change({ id, topics: ['ops'], kind: 'delete' }, 'keep');
+  for (const one of ids) site.mute(hostOf[one]);
+  await site.pass(30_000);
 
-    await send(clearEvent('ops', 'site'));
-    await site.pass(5_000);
-    // The clear is about the rule that has fired last. If that is the deleted one, the other's incident goes on.
-    expect(told().slice(0, 2)).toEqual(id === 'other' ? ['C', 'CO'] : ['CO', 'CO']);
-  },
-);
+  await send(clearEvent('ops', 'site'));
+  await site.pass(5_000);
+  // The clear is about the rule that has fired last. If that is the deleted one, the other's incident goes on.
+  expect(told().slice(0, 2)).toEqual(id === 'other' ? ['C', 'CO'] : ['CO', 'CO']);
+});
 
-test.for(cases)("a rule's former destination gets its OK (%j, %s)", async ([shape, id]) => {
+test.for(cases)("a rule's former destination gets its OK (%j)", async ({ shape, id }) => {
   const { site, change, told } = await bothFiring(shape);
   const { script, dbrps, vars } = watching(id, hostOf[id]);
   const handlerFor = (url) => ({

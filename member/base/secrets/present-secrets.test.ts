@@ -86,10 +86,14 @@ test.for([(key) => `var token = '${key}'`, (key) => `stream|alert()\n${places.pa
 );
 
 test.for([
-  ['header', rule(2, places.header(keys.now)), 'line 5'],
-  ['parameter', rule(2, places.parameter(keys.now)), 'line 5'],
-  ['var', rule(2, ".post('https://hooks.example/a')", { token: { type: 'string', value: keys.now } }), 'the var token'],
-])('refuses to drop a %s that a receiver has got since', ([, present, place]) => {
+  { kind: 'header', present: rule(2, places.header(keys.now)), place: 'line 5' },
+  { kind: 'parameter', present: rule(2, places.parameter(keys.now)), place: 'line 5' },
+  {
+    kind: 'var',
+    present: rule(2, ".post('https://hooks.example/a')", { token: { type: 'string', value: keys.now } }),
+    place: 'the var token',
+  },
+])('refuses to drop a $kind that a receiver has got since', ({ present, place }) => {
   const { error } = withPresentSecrets(rule(1, ".post('https://hooks.example/a')"), present);
   expect(error).toBe(`this version would drop the secret that the rule now has in ${place}`);
 });

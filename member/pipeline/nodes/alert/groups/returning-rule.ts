@@ -19,7 +19,7 @@ export function noteReturn({ context, node, traits }: AlertScope, { identity, pu
 
   // Whoever clears an alert in the old topic sends the open one again.
   const isOfRule = ({ origin }: SeenState): boolean =>
-    origin?.task === taskId && origin.via === null && origin.isCleared !== true;
+    origin?.task === taskId && origin.via === null && !origin.isCleared;
   const isNews = ({ level, placeNs, timeNs, durationNs }: SeenState): boolean =>
     placeNs > (left.placeNs ?? left.timeNs) && (level !== left.level || timeNs - durationNs > left.timeNs);
   const isInScript = (topic: string): boolean =>
