@@ -12,6 +12,7 @@ export async function foundCluster(
   ledger: Ledger,
   injector: FaultInjector,
   count: number,
+  hasOneReceiver = false,
 ): Promise<void> {
   const [adder, ...others] = [...world.members.values()].slice(0, count);
   if (adder?.member === undefined) return;
@@ -20,7 +21,7 @@ export async function foundCluster(
     await world.run(15_000, () => operation.toMs !== null);
     if (!operation.isDone) ledger.violate(0, `${adder.name} could not add ${other.name}`);
   }
-  for (const spec of stableHandlers()) {
+  for (const spec of stableHandlers(hasOneReceiver)) {
     let isDone = false;
     world.track(adder.member.handlers.create(spec), ({ ok }) => (isDone = ok));
     await world.run(5_000, () => isDone);

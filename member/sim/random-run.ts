@@ -56,7 +56,7 @@ export async function runPlan(plan: RunPlan, onTrace?: (line: string) => void): 
   for (const [index, skew] of skews.entries())
     world.create(`m${index + 1}`, skew, ownVersion - Number(plan.isSpareOld === true && index >= settings.members));
   if (unprepared !== null) world.at(unprepared.member).unprepared.add(unprepared.handler);
-  await foundCluster(world, ledger, injector, settings.members);
+  await foundCluster(world, ledger, injector, settings.members, plan.hasOneReceiver);
   for (let draw = 0; draw < round; draw++) world.random.nextUint32();
   const clusterId = world.at(0).member?.clusterId();
   world.network.quality = settings.link;

@@ -36,6 +36,8 @@ export interface RunPlan {
   readonly withoutTasks: number | null;
   /** The spare claims the previous release's version, so the cluster must keep it out. */
   readonly isSpareOld?: boolean;
+  /** The handlers of both topics post to the same address. */
+  readonly hasOneReceiver?: boolean;
   /** Sorted by time, which counts from the cluster's founding. */
   readonly steps: readonly Step[];
 }
@@ -81,6 +83,7 @@ export function drawRunPlan(seed: number, length: RunLength): RunPlan {
     unprepared,
     withoutTasks,
     isSpareOld: settings.spares > 0 && dice.chance(0.15),
+    hasOneReceiver: dice.chance(0.5),
     steps: steps.sort((a, b) => a.atMs - b.atMs),
   };
 }
@@ -110,7 +113,7 @@ export function* runPlanCuts(current: () => RunPlan): Iterable<Partial<RunPlan>>
     step.kind === 'event' ? `${step.topic} ${step.id}` : step.kind === 'change' ? `${step.alert}` : step.kind;
   for (const sortOf of [({ kind }: Step): string => kind, alertOf])
     for (const sort of new Set(current().steps.map(sortOf))) yield without((step) => sortOf(step) === sort);
-  yield* [{ unprepared: null }, { withoutTasks: null }];
+  yield* [{ unprepared: null }, { withoutTasks: null }, { hasOneReceiver: false }];
   yield { settings: { ...current().settings, detailsLength: 0 } };
   for (let size = current().steps.length >> 1; size >= 1; size >>= 1)
     for (let end = current().steps.length; end > 0; end -= size) yield without((_, at) => at >= end - size && at < end);

@@ -18,10 +18,12 @@ export function handlersOf(topic: string): readonly string[] {
   return stableHandlerNames.filter((name) => name.startsWith(`${topic}/`));
 }
 
-export function stableHandlers(): readonly HandlerSpec[] {
+/** At one receiver, the topics' events with the same ID wait for each other (rule D18). */
+export function stableHandlers(hasOneReceiver: boolean): readonly HandlerSpec[] {
   return stableHandlerNames.map((name) => {
     const [topic = '', id = ''] = name.split('/');
-    return { topic, id, kind: 'post', options: { url: 'http://inbox' }, match: '' };
+    const url = hasOneReceiver ? 'http://inbox' : `http://inbox/${topic}`;
+    return { topic, id, kind: 'post', options: { url }, match: '' };
   });
 }
 
