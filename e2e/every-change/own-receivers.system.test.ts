@@ -255,3 +255,26 @@ test.for([2, 3])('a rule that runs under both names for a while is taken over, o
   await site.pass(15_000);
   expect(told()).toMatch(/^C+O+$/);
 });
+
+test.for([
+  { match: '', isLeft: false },
+  { match: "taskName() == 'jobs'", isLeft: true },
+])("pruning a rule's old name strands its alert only at a handler for that name (%j)", async ({ match, isLeft }) => {
+  const { site, send } = await openEngine(3, true);
+  await send(createHandler('ops', { id: 'pager', kind: 'post', match, options: { url: 'http://pager/both' } }));
+  for (const id of ids) await send(createTask(watching(id, 'a')));
+  await site.pass(5_000);
+  site.fail('a');
+  await site.pass(5_000);
+
+  const members = (await site.finish(readMembers([{ name: site.names[0], api: site.client(site.names[0]) }]))).value;
+  const planned = projectChanges([], members, { isVersion1: false, removals: [{ kind: 'task', id: 'jobs' }] });
+  const warned = await site.finish(new OpenAlerts(members, new Outlines()).addWarnings(planned));
+  expect(JSON.stringify(warned.value).includes('nothing can end these open alerts')).toBe(isLeft);
+
+  await send(deleteTask('jobs'));
+  await site.pass(5_000);
+  site.recover('a');
+  await site.pass(15_000);
+  expect(site.pages.at(-1).event.level).toBe(isLeft ? 'CRITICAL' : 'OK');
+});
