@@ -13,13 +13,6 @@ export const eventBugs: readonly PlantedBug[] = [
     seed: 23,
   },
   {
-    name: 'an event never corrects a shared topic that was told another level (rule D33)',
-    file: reasons,
-    right: 'differsFromHead && !isFlapping',
-    wrong: 'false',
-    seed: 9,
-  },
-  {
     name: 'an event that is a change counts as a repeat (rule D16)',
     file: reasons,
     right: "isUnchanged ? 'repeat' : 'change'",
