@@ -134,7 +134,9 @@ export class PageRun {
       Array.from(scriptOf(shape).matchAll(/\.topic\('([^']+)'\)/g), ([, name = '']) => name),
     );
     for (const topic of new Set(topics)) {
-      const spec: HandlerSpec = { topic, id: 'pager', kind: 'post', options: { url: 'http://inbox' }, match: '' };
+      // The shapes share their IDs, so at one receiver an OK would wait for the other shapes (rule D54).
+      const options = { url: `http://inbox/${topic}` };
+      const spec: HandlerSpec = { topic, id: 'pager', kind: 'post', options, match: '' };
       const created = await this.#await(this.#member.handlers.create(spec));
       if (!created.ok) throw new Error(`the handler of ${topic} was refused`);
     }
