@@ -1,7 +1,7 @@
 /**
  * Stores the state of a complete event as the *head* of its source, if it is the newer one. Members learn of
  * completions in any order, so the two states' sends and followers are merged, whichever wins. The merge also notices
- * if this member's own send was replaced, which `ownership/corrections.ts` may have to correct (rule D31).
+ * if this member's own send was overtaken, which `ownership/corrections.ts` then corrects (rule D31).
  *
  * The event with the later place wins (rule D23). Ties go to the later arrival, then the higher level, then the higher
  * member ID. When a topic is deleted, members share the time of the deletion; an event that reaches an owner afterwards
@@ -18,8 +18,8 @@ import { compareRegisters, findHead, mergeRegister, rewriteRegister } from './to
 export interface Merged {
   /** True if the new state has become the head. */
   readonly isStored: boolean;
-  /** This member's send of another level, which the new head has replaced. */
-  readonly replaced: OwnSend | null;
+  /** This member's send of another level, which the new state's sender did not know of. Usually null. */
+  readonly overtaken: OwnSend | null;
 }
 
 /** Stores the state of a complete event, unless a newer one is known. */
@@ -28,7 +28,7 @@ export function mergeHead(context: StepContext<TopicsState>, topic: string, even
   if (state.held.size > 0) endHeld(context, { topic, event }, register);
 
   const known = findHead(state, topic, event, register.source);
-  if (known === undefined) return { isStored: mergeRegister(state, out, topic, event, register), replaced: null };
+  if (known === undefined) return { isStored: mergeRegister(state, out, topic, event, register), overtaken: null };
 
   const isNewer = compareRegisters(register, known) > 0;
   const [winner, loser] = isNewer ? [register, known] : [known, register];
@@ -49,7 +49,7 @@ export function mergeHead(context: StepContext<TopicsState>, topic: string, even
       own.level === register.level ? joinOwnSends(register.ownSend, own) : joinOwnSends(own, register.ownSend);
 
   const isStored = isNewer && mergeRegister(state, out, topic, event, register);
-  return { isStored, replaced: isStored && isJudged ? own : null };
+  return { isStored, overtaken: isStored && isJudged && isUnknownTo(register, own) ? own : null };
 }
 
 /** Notes a send of this member in the head of its source. If it had the head's own level, others are told of it too. */
