@@ -1,6 +1,5 @@
 /** Tells a rule that runs under two names from two rules that share an alert ID. Only the first ends the other's alerts. */
-import { anyAlert } from '../../../member/handlers/check/match-outcome.ts';
-import { routesFrom, type Wiring } from '../../../member/handlers/routes/routes.ts';
+import { topicRoutes, type Wiring } from '../../../member/handlers/routes/routes.ts';
 import type { TaskDefinition } from '../server/definitions.ts';
 
 const ruleKey = ({ script, vars, dbrps }: TaskDefinition): string => JSON.stringify([script, vars, dbrps]);
@@ -9,9 +8,7 @@ const ruleKey = ({ script, vars, dbrps }: TaskDefinition): string => JSON.string
 export function standsInFor(copy: TaskDefinition, task: TaskDefinition, topic: string, wiring: Wiring): boolean {
   const routesOf = ({ id }: TaskDefinition): ReadonlySet<string> =>
     new Set(
-      routesFrom(topic, { ...anyAlert, task: id }, wiring).flatMap(({ via, levels }) =>
-        levels.map((level) => JSON.stringify([via, level])),
-      ),
+      topicRoutes(topic, wiring, id).flatMap(({ via, levels }) => levels.map((level) => JSON.stringify([via, level]))),
     );
 
   return ruleKey(copy) === ruleKey(task) && routesOf(task).isSubsetOf(routesOf(copy));
