@@ -12,6 +12,7 @@ test.each(
     ['vars', 'define', {}, 'lose the response', 0],
     ['template with vars', 'apply', { hasWindow: true }],
     ['template with vars', 'rollout', {}, 'kill the client', 2],
+    ['template with vars', 'rollout', {}, 'kill the member', 1],
     ['rollback', 'rollout', {}, 'begin an outage', 2],
     ['rollback', 'apply', {}, 'kill the member', 0],
     ['limit', 'Chronograf', {}, 'kill the member', 0],
