@@ -6,42 +6,67 @@ import { FileCovers } from './file-covers.ts';
 import { bareSave, itemKey } from './versions.ts';
 
 const key = itemKey('tasks', 't');
+const cover = `${key}@1.0#2`;
 
-/** Both members list a file for the shared task. Returns after how many seconds this one retires the task. */
-function secondsUntilRetired(otherListedMs: number): number {
+/** Both members list a file for the shared task. `saves()` lets a minute pass, and returns what this one has written. */
+function twoMembers(otherListedMs: number) {
   const scheduler = new Scheduler();
   const process = new SimProcess(scheduler, { rate: 1, wallOffsetMs: 0 });
   process.boot();
 
   const returnedMs = Math.floor(process.wallMs());
-  const listOf = (ms: number) => ({ stamp: { ms }, save: { ...bareSave, row: `${key}@1.0#2` } });
+  const listOf = (ms: number) => ({ stamp: { ms }, save: { ...bareSave, row: cover } });
   const lists = new Map([
     ['self', listOf(0)],
     ['other', listOf(returnedMs + otherListedMs)],
   ]);
   const members = ['self', 'other'].map((id) => ({ id, status: 'alive', since: new Date(returnedMs).toISOString() }));
 
-  let retiredMs = Infinity;
+  const written = [];
+  let entries = [{ key, stamp: { ms: 1, counter: 0 }, save: { ...bareSave, row: '{}' } }];
+  let onChanged;
   const taskTable = {
     clock: process.clock(),
-    watch: () => undefined,
-    entries: () => [{ key, stamp: { ms: 1, counter: 0 }, save: { ...bareSave, row: '{}' } }],
+    watch: (watcher) => (onChanged = watcher),
+    entries: () => entries,
     entriesUnder: (prefix: string) => (prefix === coversPrefix ? lists : new Map()),
-    startSave({ saves }) {
-      if (saves.some((one) => one.key === key && one.save.row === '')) retiredMs = scheduler.nowMs;
+    startSave({ saves }, done) {
+      for (const one of saves) {
+        written.push([one.key, one.save.row]);
+        if (one.key === key) entries = [];
+        else lists.set('self', { stamp: { ms: process.wallMs() }, save: one.save });
+      }
+      done({ ok: true });
     },
   };
-  const member = { taskTable, clusterView: () => ({ 'member-id': 'self', members }) };
 
-  new FileCovers(member, () => true).noteLoaded();
-  while (scheduler.step(60_000));
-  return Math.round(retiredMs / 1_000);
+  new FileCovers({ taskTable, clusterView: () => ({ 'member-id': 'self', members }) }, () => true).noteLoaded();
+  return {
+    saves() {
+      const endMs = scheduler.nowMs + 60_000;
+      while (scheduler.step(endMs));
+      return written.splice(0);
+    },
+    returnOther() {
+      members[1].since = new Date(returnedMs + 1_000).toISOString();
+      onChanged();
+    },
+  };
 }
 
-test('a list from before a member’s return retires a task only after 30 seconds', () => {
-  expect(secondsUntilRetired(-5_000)).toBe(30);
+test('a list from before a member’s return never retires a task', () => {
+  expect(twoMembers(-5_000).saves()).not.toContainEqual([key, '']);
 });
 
 test('a list that the member has written since its return counts at once', () => {
-  expect(secondsUntilRetired(1)).toBe(0);
+  expect(twoMembers(1).saves()).toContainEqual([key, '']);
+});
+
+test('a member confirms its list once after its start, and once after each return', () => {
+  const { saves, returnOther } = twoMembers(-5_000);
+  expect(saves()).toEqual([[`${coversPrefix}self`, cover]]);
+
+  returnOther();
+  expect(saves()).toEqual([[`${coversPrefix}self`, cover]]);
+  expect(saves()).toEqual([]);
 });

@@ -9,8 +9,9 @@
  * member lists the versions that it covers in `/covers/MEMBER`. An entry that all members cover gets a tombstone, while
  * all are alive. Why: it would otherwise return when the rule is retired by removing its files. A cover counts only
  * while the cluster has as many members as when it began. Why: replacing the only member without a file must not retire
- * the rule. A list from before a member's return counts only after 30 s. Why: the member may have lost a file while it
- * was down, and must first read its folder.
+ * the rule. A list from before a member's return doesn't count. Why: the member may have lost a file while it was down,
+ * and must first read its folder. So each member writes its list again after its start, and after each return that it
+ * sees. Members date a return differently, but the one that has seen it first accepts all those lists.
  */
 import { coversPrefix, isTombstone, type TableEntry } from '../../cluster/table-entry.ts';
 import type { SharingMember } from './sharing-member.ts';
@@ -20,8 +21,6 @@ import { bareSave, splitItemKey, type Holdings } from './versions.ts';
 type CoveringMember = Pick<SharingMember, 'taskTable' | 'clusterView'>;
 
 const retryMs = 1_000;
-/** A member that returns has read its folder and corrected its list by then. */
-const returnMs = 30_000;
 
 export class FileCovers {
   readonly #member: CoveringMember;
@@ -33,6 +32,8 @@ export class FileCovers {
   #isSaving = false;
   /** The next review. */
   #timer: Timer | undefined;
+  /** The latest return that this member had seen when it last wrote its list. */
+  #listedAfterMs: number | undefined;
 
   constructor(member: CoveringMember, isLoaded: Holdings['isLoaded']) {
     this.#member = member;
@@ -58,22 +59,26 @@ export class FileCovers {
     this.#timer = this.#member.taskTable.clock.startTimer(delayMs, () => this.#review());
   }
 
-  /** Saves this member's list if it has changed, and deletes the retired entries. */
+  /** Saves this member's list if it has changed or must be confirmed, and deletes the retired entries. */
   #review(): void {
     if (this.#isSaving) return;
 
-    const saves = Array.from(this.#planRows(), ([key, row]) => ({ key, save: { ...bareSave, row } }));
+    const living = this.#member.clusterView().members.filter(({ status }) => status === 'alive');
+    const returnedMs = Math.max(...living.map(({ since }) => Date.parse(since)));
+    const rows = this.#planRows(returnedMs !== this.#listedAfterMs);
+    const saves = Array.from(rows, ([key, row]) => ({ key, save: { ...bareSave, row } }));
     if (saves.length === 0) return;
 
     this.#isSaving = true;
     this.#member.taskTable.startSave({ kind: 'tasks', saves, isEnabling: false }, (saved) => {
       this.#isSaving = false;
+      if (saved.ok) this.#listedAfterMs = returnedMs;
       this.#reviewIn(saved.ok ? 0 : retryMs);
     });
   }
 
   /** The rows to write, by key. An empty row deletes its entry. */
-  #planRows(): ReadonlyMap<string, string> {
+  #planRows(hasSeenReturn: boolean): ReadonlyMap<string, string> {
     const { taskTable } = this.#member;
     const { members, 'member-id': self } = this.#member.clusterView();
     const lists = taskTable.entriesUnder(coversPrefix);
@@ -82,16 +87,9 @@ export class FileCovers {
 
     // A member that is out of reach, or has only just returned, may have lost its file.
     const others = members.filter(({ id }) => id !== self);
-    const returning = others.filter(({ id, since: statusSince }) => {
-      const returnedMs = Date.parse(statusSince);
-      const listedMs = lists.get(id)?.stamp.ms ?? returnedMs;
-      return listedMs < returnedMs && taskTable.clock.wallMs() < returnedMs + returnMs;
-    });
-    if (returning.length > 0) this.#reviewIn(retryMs);
-
-    const otherCovers = others.map((other) => {
-      const isCurrent = other.status === 'alive' && !returning.includes(other);
-      return parseCovers(isCurrent ? listedBy(other.id) : '');
+    const otherCovers = others.map(({ id, status, since }) => {
+      const isCurrent = status === 'alive' && (lists.get(id)?.stamp.ms ?? 0) >= Date.parse(since);
+      return parseCovers(isCurrent ? listedBy(id) : '');
     });
     const ownCovers = parseCovers(listedBy(self));
 
@@ -111,7 +109,7 @@ export class FileCovers {
     }
 
     const list = covered.sort().join(' ');
-    if (list !== listedBy(self)) rows.set(coversPrefix + self, list);
+    if (list !== listedBy(self) || (hasSeenReturn && list !== '')) rows.set(coversPrefix + self, list);
 
     for (const id of lists.keys()) {
       const isRemoved = id !== self && !others.some((member) => member.id === id);

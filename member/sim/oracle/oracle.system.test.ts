@@ -32,6 +32,10 @@ test('a shared task outlasts the replacement of the only member whose files do n
   expect((await judgePlan(drawSavePlan(7133))).violations).toEqual([]);
 });
 
+test('files on all members retire a shared task although they are removed soon after a member has returned', async () => {
+  expect((await judgePlan(drawSavePlan(51))).violations).toEqual([]);
+});
+
 /** The planted bugs play the other draws. */
 test.for([1, 14, 17])('with seed %i, so does a cluster with wrong clocks', async (seed) => {
   expect((await judgePlan(drawClockPlan(seed))).violations).toEqual([]);
