@@ -140,6 +140,46 @@ describe.for(['freeze', 'restart'])("a deadman that gets a silent host's last po
   });
 });
 
+describe.for([5, 45])("a deadman that returns %i s after the others' restart, and gets old points", (wait) => {
+  async function returning(movesTo) {
+    const bench = await TaskBench.open(3, { t: `${from}|deadman(0.0, 20s)${byHost}` });
+    const { cluster } = bench;
+    bench.isTelegraf = true;
+    await bench.feed(65 - (cluster.wallSeconds % 20), { a: 1, b: 1 });
+
+    const backlog = Array.from({ length: 5 }, (_, second) => `m,h=a v=1 ${cluster.wallSeconds + second}`);
+    cluster.stop(woken);
+    await bench.feed(5, { a: 1, b: 1 }, [0, 1]);
+    await bench.feed(50, { b: 1 }, [0, 1]);
+    for (const member of [0, 1]) {
+      cluster.stop(member);
+      await cluster.start(member);
+      await bench.feed(3, { b: 1 }, [0, 1]);
+    }
+
+    await bench.feed(wait, { b: 1 }, [0, 1]);
+    await cluster.start(woken);
+    await bench.feed(10, { b: 1 });
+    cluster.writeAsTelegraf(backlog.join('\n'), [woken]);
+    await bench.feed(60, { b: 1 });
+
+    const meanwhile = bench.told();
+    for (let second = 0; second < 45; second++) {
+      cluster.writeAsTelegraf(`m,h=a v=1 ${cluster.wallSeconds}`, movesTo);
+      await bench.feed(1, { b: 1 });
+    }
+    return [meanwhile, bench.told().slice(meanwhile.length)];
+  }
+
+  test('ends the alert only when the host returns', async () => {
+    expect(await returning([0, 1, 2])).toEqual([['a=CRITICAL'], ['a=OK']]);
+  });
+
+  test('ends it too if the host returns only to that member', async () => {
+    expect(await returning([woken])).toEqual([['a=CRITICAL'], ['a=OK']]);
+  });
+});
+
 describe('a member that has missed runs of a batch rule', () => {
   const epochMs = Date.parse('2026-10-01T00:00:00Z');
   const counting = (schedule) =>

@@ -11,9 +11,9 @@ import type { AlertState } from '../state/alert-state.ts';
 /** After a start, writers empty their buffers within this time. */
 const backlogMs = 120_000;
 
-export function lastPointsOf({ context, traits }: AlertScope, { group, data }: AlertState): LastPoints {
-  const stats = traits.statsNode === undefined ? undefined : context.machineOf(traits.statsNode);
-  if (!(stats instanceof StatsMachine)) return {};
+export function lastPointsOf(scope: AlertScope, { group, data }: AlertState): LastPoints {
+  const stats = statsOf(scope);
+  if (stats === undefined) return {};
 
   const seconds = stats.lastPointSeconds(group.number);
   if (seconds === 0) return {};
@@ -21,8 +21,22 @@ export function lastPointsOf({ context, traits }: AlertScope, { group, data }: A
 
   // A report counts what has come in the interval before it, and stands for the one after it.
   const spanMs = 2 * stats.intervalMs;
-  const { live, clock, startsWithMember } = context.environment;
+  const { live, clock, startsWithMember } = scope.context.environment;
   const hasRestarted = startsWithMember === true && clock.monotonicMs() - stats.startMs < spanMs + backlogMs;
   const wasAway = hasRestarted || live?.peers.followsGap(spanMs) === true || live?.peers.mayHaveHole(spanMs) === true;
   return wasAway ? { backlogUntil: seconds } : {};
+}
+
+/**
+ * A restart forgets the last points, but they are older than the start. That is enough to object to an OK, and not to
+ * page against a member that has points: after a restart of all members, those may be the first part of a live backlog.
+ */
+export function silenceSinceStart(scope: AlertScope, { data }: AlertState): LastPoints {
+  const stats = statsOf(scope);
+  return stats !== undefined && data.isSilent ? { silentSince: stats.startSeconds } : {};
+}
+
+function statsOf({ context, traits }: AlertScope): StatsMachine | undefined {
+  const stats = traits.statsNode === undefined ? undefined : context.machineOf(traits.statsNode);
+  return stats instanceof StatsMachine ? stats : undefined;
 }

@@ -6,7 +6,7 @@ import type { AlertScope } from '../definition/alert-scope.ts';
 import type { AlertGroups } from '../groups/alert-groups.ts';
 import { followsGap, hasMissedData, isColdAt, mayHaveHole } from '../groups/missed-data.ts';
 import type { AlertState } from '../state/alert-state.ts';
-import { lastPointsOf } from './last-points.ts';
+import { lastPointsOf, silenceSinceStart } from './last-points.ts';
 
 export function opinionOf(scope: AlertScope, groups: AlertGroups, question: Question): Opinion {
   const state = groups.find(question.group);
@@ -49,6 +49,7 @@ function describeData(scope: AlertScope, state: AlertState, askedTime: number): 
     levelThen: knowsLevelThen ? data.computedAt(askedTime + rounding) : null,
     isWhole: !mayHaveHole(scope) && !followsGap(scope),
     isInhibited: isInhibited(scope, state),
+    ...silenceSinceStart(scope, state),
     ...lastPointsOf(scope, state),
   };
 }
