@@ -228,7 +228,8 @@ class Play {
         const kind = isHit ? interruption.kind : null;
         followsWrite = isWrite;
 
-        if (isCounted) this.#failNewHost();
+        // Versions change nothing that runs. With a new host at each of their requests too, a rename would look like a flood.
+        if (isCounted && !request.path.includes('/task-versions')) this.#failNewHost();
         if (isWrite) site.recover('recovering');
 
         isKilled ||= kind === 'kill the client';
