@@ -6,7 +6,7 @@ delete process.env['NO_COLOR'];
 
 if (process.env['TEST_WORKER_INDEX'] !== undefined) await import('./member/io/testing/own-lab-ports.ts');
 
-/** Only these belong to `npm test`. All others belong to `npm run test:system`. */
+/** Only these belong to `npm test`. All others belong to `npm run test:system` or `npm run test:long`. */
 const quick = '**/e2e/quick/*.spec.ts';
 /** These need the whole machine. */
 const underLoad = ['**/e2e/{alert-load,influxdb}.spec.ts', '**/window/stir.spec.ts'];

@@ -1,5 +1,6 @@
 import { defaultExclude, defineConfig } from 'vitest/config';
 import type { ProjectConfig } from 'vitest/node';
+import { longTests } from './.tools/test/long-tests.ts';
 import { LongestFirst } from './.tools/test/longest-first.ts';
 import { runnerFlags } from './.tools/test/programs.ts';
 import { backgroundWorkers } from './.tools/test/schedule.ts';
@@ -8,6 +9,7 @@ import { plainExports, uncachedGlobs } from './.tools/test/vitest-plugins.ts';
 
 const system = systemTests();
 const nightly = system.filter((file) => file.endsWith('.nightly.test.ts'));
+const long = system.filter((file) => longTests.includes(file));
 const screens = system.filter((file) => file.startsWith('renderer/'));
 const simulation = system.filter((file) => /^(member\/(sim|health)|e2e\/(window-judge|every-change))\//.test(file));
 const programs = system.filter((file) => !screens.includes(file) && !simulation.includes(file));
@@ -40,7 +42,7 @@ const shared = {
 /** With the same plugins, the projects share the cache. */
 const project = (test: ProjectConfig) => ({ plugins: [plainExports, uncachedGlobs], test: { ...shared, ...test } });
 
-// `npm test` runs the projects `pure`, `node` and `dom`, and `npm run test:system` the others except `nightly`.
+// `.tools/test/suites.ts` says which command runs which project.
 export default defineConfig({
   test: {
     projects: [
@@ -50,7 +52,8 @@ export default defineConfig({
       project({ name: 'dom', include: ['renderer/**/*.test.tsx'], exclude, ...rendering }),
       project({ name: 'slow', include: slow.filter((file) => !slowShell.includes(file)), ...background }),
       project({ name: 'slow-shell', include: slowShell }),
-      project({ name: 'simulation', include: simulation, exclude: nightly, ...background }),
+      project({ name: 'simulation', include: simulation, exclude: [...nightly, ...long], ...background }),
+      project({ name: 'long-simulation', include: long, ...background }),
       project({ name: 'nightly', include: nightly, ...background }),
       project({
         name: 'programs',

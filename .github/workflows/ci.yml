@@ -94,7 +94,9 @@ jobs:
           - window browser screens
           - processes as-macos load
           - programs system-recordings
-          - simulation
+          - simulation long-simulation
+          - long-window
+          - long-processes
     runs-on: ubuntu-latest
     timeout-minutes: 45
     # The system tests use Debian's packages, and create network namespaces.

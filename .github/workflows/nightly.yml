@@ -13,7 +13,7 @@ permissions:
 jobs:
   seeds:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:

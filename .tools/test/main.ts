@@ -3,6 +3,7 @@
  *
  *   npm test                     the quick suites, which need only Node
  *   npm run test:system          the system suites
+ *   npm run test:long            the longest system tests
  *   npm run test:nightly         long ranges of seeds
  *   npm test -- --portable       those system suites that need only Node
  *   npm test -- types window     only the named suites of either kind; --list names them
@@ -13,11 +14,12 @@ import { cpus } from 'node:os';
 import { run } from './programs.ts';
 import type { Result } from './reports.ts';
 import { runScheduled } from './schedule.ts';
-import { build, nightly, portable, quick, system, type Shell, type Suite } from './suites.ts';
+import { build, long, nightly, portable, quick, system, type Shell, type Suite } from './suites.ts';
 import { having, summaryOf, timeLine, totals, type Finished } from './summary.ts';
 
 const groups = new Map([
   ['--portable', portable],
+  ['--long', long],
   ['--nightly', nightly],
   ['--system', system],
 ]);
@@ -79,12 +81,17 @@ function list(suites: readonly Suite[]): string {
 }
 
 async function main(words: readonly string[]): Promise<number> {
-  const overview = `npm test:\n${list([build, ...quick])}\nnpm run test:system:\n${list(system)}\nnpm run test:nightly:\n${list(nightly)}`;
+  const overview = [
+    `npm test:\n${list([build, ...quick])}`,
+    `npm run test:system:\n${list(system)}`,
+    `npm run test:long:\n${list(long)}`,
+    `npm run test:nightly:\n${list(nightly)}`,
+  ].join('\n');
   if (words.includes('--list') || words.includes('--help')) {
     console.log(overview);
     return 0;
   }
-  const all = [build, ...quick, ...system, ...nightly];
+  const all = [build, ...quick, ...system, ...long, ...nightly];
   const names = words.filter((word) => !groups.has(word));
   const unknown = names.filter((name) => !all.some((suite) => suite.name === name));
   if (unknown.length > 0) {
@@ -99,7 +106,8 @@ async function main(words: readonly string[]): Promise<number> {
   const whole = { seconds: performance.now() / 1000, cpuSeconds: machineCpuSeconds() - cpuBefore, results };
   console.log(`\n${summaryOf(finished)}\n${timeLine({ name: 'the whole machine', ...whole })}`);
   if (suites === quick) console.log(`Left out. Run these with "npm run test:system":\n${list(system)}`);
-  else if (having('skipped', results).length > 0)
+  if (suites === system) console.log(`Left out. Run these with "npm run test:long":\n${list(long)}`);
+  if (suites !== quick && having('skipped', results).length > 0)
     console.log('On Debian, .ci/run installs the programs that tests need.');
   console.log(totals(results));
   return having('failed', results).length > 0 ? 1 : 0;

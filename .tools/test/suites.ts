@@ -1,6 +1,7 @@
-/** The suites of `npm test` and `npm run test:system`. */
+/** The suites of the test commands. */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { longSpecs } from './long-tests.ts';
 import { findChromium, findElectron, tool, type Command, type Ended } from './programs.ts';
 import { fromPlaywright, fromRecordings, fromVitest, specsOf, type Result } from './reports.ts';
 import { backgroundWorkers, type Scheduled } from './schedule.ts';
@@ -70,7 +71,7 @@ export const portable: readonly Suite[] = [
 ];
 
 export const system: readonly Suite[] = [
-  { name: 'window', about: 'the window in Electron', ...withPrograms, workers: 2, run: inElectron },
+  { name: 'window', about: 'the window in Electron', ...withPrograms, workers: 2, run: exceptLong(inElectron) },
   {
     name: 'programs',
     about: 'tests with real members, InfluxDB, memberlist, SSH and alert receivers',
@@ -83,7 +84,7 @@ export const system: readonly Suite[] = [
     about: 'labs, lessons, commands and packaging',
     ...withPrograms,
     workers: 3,
-    run: endToEnd('processes'),
+    run: exceptLong(endToEnd('processes')),
   },
   {
     name: 'browser',
@@ -112,6 +113,19 @@ export const system: readonly Suite[] = [
   },
 ];
 
+/** The files in `long-tests.ts`. The workflow runs them at each push, beside the system suites. */
+export const long: readonly Suite[] = [
+  { name: 'long-window', about: 'long tests of the window', ...withPrograms, workers: 2, run: onlyLong(inElectron) },
+  {
+    name: 'long-processes',
+    about: 'long tests of labs, commands and packaging',
+    ...withPrograms,
+    workers: 3,
+    run: onlyLong(endToEnd('processes')),
+  },
+  { name: 'long-simulation', about: 'planted bugs, and large tables', ...computing, run: unit('long-simulation') },
+];
+
 /** These only cost CPU time, so nothing can overlap them. */
 export const nightly: readonly Suite[] = [
   { name: 'seeds', about: 'long ranges of seeds in simulated clusters', ...computing, run: unit('nightly') },
@@ -120,25 +134,34 @@ export const nightly: readonly Suite[] = [
     name: 'deployments',
     about: 'more random projects for apply',
     ...withPrograms,
-    run: oneFile(endToEnd('processes'), 'apply-property', { APPLY_RUNS: '9' }),
+    run: narrowed(endToEnd('processes'), 'apply-property', { APPLY_RUNS: '9' }),
   },
   {
     name: 'failed-reads',
     about: 'every kind of failure for each read of a deployment',
     ...withPrograms,
-    run: oneFile(endToEnd('processes'), 'failed-reads', { EVERY_FAULT: '1' }),
+    run: narrowed(endToEnd('processes'), 'failed-reads', { EVERY_FAULT: '1' }),
   },
   {
     name: 'backups',
     about: 'more backups that are cut at random',
     ...withPrograms,
-    run: oneFile(unit('programs'), 'damaged-store', { BACKUP_CUTS: '200' }),
+    run: narrowed(unit('programs'), 'damaged-store', { BACKUP_CUTS: '200' }),
   },
 ];
 
-function oneFile(run: Suite['run'], file: string, variables: Readonly<Record<string, string>>): Suite['run'] {
+/** Adds an argument that selects tests to each command of a suite. */
+function narrowed(run: Suite['run'], filter: string, variables: Readonly<Record<string, string>> = {}): Suite['run'] {
   return (shell) =>
-    run({ ...shell, run: (command, usual) => shell.run([...command, file], { ...usual, ...variables }) });
+    run({ ...shell, run: (command, usual) => shell.run([...command, filter], { ...usual, ...variables }) });
+}
+
+function onlyLong(run: Suite['run']): Suite['run'] {
+  return narrowed(run, `--grep=${longSpecs}`);
+}
+
+function exceptLong(run: Suite['run']): Suite['run'] {
+  return narrowed(run, `--grep-invert=${longSpecs}`);
 }
 
 function verdict(name: string, why: string | undefined): readonly Result[] {
