@@ -47,6 +47,12 @@ describe.skipIf(!isInHistory(commit))('a member of 0.9.0', () => {
     await old.api.write('m,host=a,rack=r v=1');
     await expect.poll(() => told, { timeout: 30_000 }).toEqual(['a CRITICAL']);
 
+    // An owner that has not yet heard of the delivery would repeat it.
+    for (const { api } of [old, other]) {
+      const isSettled = ({ topics }) => topics.length > 0 && topics.every(({ pending }) => pending === 0);
+      await until(() => api.get('/cluster/topics'), isSettled, 30_000);
+    }
+
     await other.member.end('SIGTERM');
     await members.start(other.folder);
     const warningsOf = async () => (await other.api.get('/cluster')).warnings ?? [];
