@@ -41,3 +41,18 @@ describe('D51: a union', () => {
     expect(await play(unionOf(), steps)).toEqual(['a=CRITICAL']);
   });
 });
+
+test('a member that lags behind a point from the future ends no fault that has returned', async () => {
+  const bench = await TaskBench.open(3, { t: `${from('m')}|alert().id('a').crit(lambda: "v" > 5).topic('alerts')` });
+  await bench.feed(20, { a: 1 });
+  await bench.feed(2, { a: 9 });
+
+  const second = bench.cluster.wallSeconds;
+  await bench.feed(3, { a: 1 }, [0, 1]);
+  await bench.feed(3, { a: 9 }, [0, 1]);
+  bench.cluster.write(`m,h=a v=9 ${second + 24 * hour}\nm,h=a v=1 ${second}`, [2]);
+  await bench.wait(20_000);
+
+  expect(bench.told().filter((one) => one === 'a=OK')).toHaveLength(1);
+  expect(bench.told().at(-1)).toBe('a=CRITICAL');
+});

@@ -6,7 +6,8 @@
  * Twins that a `publish` handler forwards are one event only if they have the same place (rule D16). Why: after a
  * split, the first topic may send both, with an OK between them. A sent twin does not count if a point from the future
  * has placed a lower level far after it, even if that level still waits to be sent. Why: after a split, that OK may
- * have followed the twin, and would stay.
+ * have followed the twin, and would stay. Behind a higher level, it does count. Why: a member that lags would end a fault
+ * that has returned.
  *
  * A member remembers its ordinals for an hour. If they would fill a tenth of the memory, it forgets the oldest.
  *
