@@ -98,7 +98,7 @@ jobs:
           - long-window
           - long-processes
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 60
     # The system tests use Debian's packages, and create network namespaces.
     container:
       image: node:26-bookworm

@@ -86,24 +86,11 @@ export const system: readonly Suite[] = [
     workers: 3,
     run: exceptLong(endToEnd('processes')),
   },
-  {
-    name: 'browser',
-    about: 'what differs in a browser; without Electron, the whole window',
-    ...withPrograms,
-    run: inChromium,
-  },
   // Testing Library waits by the real clock, so these must not starve in the background.
   { name: 'screens', about: 'the whole window in jsdom, with a fake host', lane: 'waiting', run: unit('screens') },
   { name: 'as-macos', about: 'the failover of npm test, as if on macOS', ...withPrograms, run: asMacOs },
   { name: 'simulation', about: 'long runs of simulated clusters', ...computing, run: unit('simulation') },
   ...portable,
-  {
-    name: 'load',
-    about: 'labs under many points, alerts and faults',
-    ...withPrograms,
-    lane: 'alone',
-    run: endToEnd('load'),
-  },
   {
     name: 'system-recordings',
     about: 'recordings that need InfluxDB or real time',
@@ -113,7 +100,7 @@ export const system: readonly Suite[] = [
   },
 ];
 
-/** The files in `long-tests.ts`. The workflow runs them at each push, beside the system suites. */
+/** The files in `long-tests.ts`, and two whole suites. The workflow runs them at each push, beside the system suites. */
 export const long: readonly Suite[] = [
   { name: 'long-window', about: 'long tests of the window', ...withPrograms, workers: 2, run: onlyLong(inElectron) },
   {
@@ -123,7 +110,20 @@ export const long: readonly Suite[] = [
     workers: 3,
     run: onlyLong(endToEnd('processes')),
   },
-  { name: 'long-simulation', about: 'planted bugs, and large tables', ...computing, run: unit('long-simulation') },
+  {
+    name: 'browser',
+    about: 'what differs in a browser; without Electron, the whole window',
+    ...withPrograms,
+    run: inChromium,
+  },
+  { name: 'long-simulation', about: 'planted bugs and saved plans', ...computing, run: unit('long-simulation') },
+  {
+    name: 'load',
+    about: 'labs under many points, alerts and faults',
+    ...withPrograms,
+    lane: 'alone',
+    run: endToEnd('load'),
+  },
 ];
 
 /** These only cost CPU time, so nothing can overlap them. */

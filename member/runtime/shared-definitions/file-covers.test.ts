@@ -42,12 +42,12 @@ function twoMembers(otherListedMs: number) {
 
   new FileCovers({ taskTable, clusterView: () => ({ 'member-id': 'self', members }) }, () => true).noteLoaded();
   return {
-    saves() {
+    saves: () => {
       const endMs = scheduler.nowMs + 60_000;
       while (scheduler.step(endMs));
       return written.splice(0);
     },
-    returnOther() {
+    returnOther: () => {
       members[1].since = new Date(returnedMs + 1_000).toISOString();
       onChanged();
     },
