@@ -175,6 +175,17 @@ test("an edit of a task with two files lasts until either changes, and a templat
   expect(await member.limit('pair')).toBe('90');
 });
 
+test("a handler's file that has copied an edit takes it back at a restart", async () => {
+  const member = await loadingMember({ 'handlers/pager.json': handler('pager', 'old') });
+  await member.saveKey('pager', 'saved');
+  member.put({ 'handlers/pager.json': handler('pager', 'saved') });
+  await member.reload();
+
+  member.put({ 'handlers/pager.json': handler('pager', 'old') });
+  await member.restart();
+  expect(await member.key('pager')).toBe('old');
+});
+
 test("a new member's old files neither undo a handler's edit nor revive a deleted one", async () => {
   const files = { 'handlers/a.json': handler('a', 'old'), 'handlers/b.json': handler('b', 'old') };
   const [first, second] = await Promise.all([loadingMember(files), loadingMember(files)]);

@@ -48,12 +48,16 @@ export class LoadedEdits {
       isReload,
     }: { readonly spec: HandlerSpec; readonly fileDigest: string; readonly isReload: boolean },
   ): boolean {
+    const { handlers } = this.#sources.topics;
+    const held = handlers.get(spec.topic, spec.id);
+
     return isHandlerFileOutdated({
       fileDigest,
       appliedDigest: item?.file,
       definition: definitionDigest(spec),
       appliedDefinition: item?.made,
-      replaced: this.#sources.topics.handlers.replacedByApi(spec.topic, spec.id),
+      replaced: handlers.replacedByApi(spec.topic, spec.id),
+      present: held && definitionDigest(held),
       isReload,
     });
   }

@@ -119,6 +119,16 @@ test.for([
     { appliedDigest: 'earlier', appliedDefinition: 'old' },
     true,
   ],
+  [
+    'wins if it goes back after it has copied an edit',
+    { appliedDigest: 'earlier', appliedDefinition: 'edit', present: 'edit' },
+    false,
+  ],
+  [
+    'wins if it goes back after it has copied an earlier edit',
+    { appliedDigest: 'earlier', appliedDefinition: 'edit', replaced: ['key', 'edit'], present: 'later' },
+    false,
+  ],
   ['is outdated on a new member if the API has replaced its definition', {}, true],
   ['wins on a new member with any other definition', { replaced: ['other'] }, false],
   ['wins if somebody has added it and reloads', { isReload: true }, false],

@@ -17,8 +17,9 @@
  * another member's file has written.
  *
  * A member that has never applied a handler's file skips it at its start if the list has its definition. Such a handler
- * is also set aside when the member joins (rule D9). A restored member skips a changed file that the list begins with.
- * Any other file wins. Why: wiped members must be able to roll out a file.
+ * is also set aside when the member joins (rule D9). A restored member skips a changed file that the list begins with. It is
+ * known by its last file, which is neither listed nor the present version. Any other file wins. Why: wiped members must
+ * be able to roll out a file.
  *
  * A file that is gone takes its handler along, unless that is neither the file's nor an edit of it.
  */
@@ -111,21 +112,23 @@ export interface HandlerFileFacts {
   readonly appliedDefinition: string | undefined;
   /** The digests of the definitions that the API has replaced or deleted since any member's file wrote the handler. */
   readonly replaced: readonly string[];
+  /** The digest of the handler as it is now. Undefined if there is none. */
+  readonly present: string | undefined;
   /** False for the load at the member's start. */
   readonly isReload: boolean;
 }
 
 /** Only the API outdates a handler's file. Among the files of several members, the last one loaded wins. */
 export function isHandlerFileOutdated(facts: HandlerFileFacts): boolean {
-  const { fileDigest, appliedDigest, definition, appliedDefinition, replaced, isReload } = facts;
+  const { fileDigest, appliedDigest, definition, appliedDefinition, replaced, present, isReload } = facts;
   if (appliedDigest === fileDigest) return replaced.length > 0;
 
   // Whoever changes a file, or adds one and reloads, may want an earlier version back.
   if (isReload) return false;
   if (appliedDigest === undefined) return replaced.includes(definition);
 
-  // Another member has applied this change of the file, before the edits.
-  return definition === replaced[0] && definition !== appliedDefinition;
+  // Another member has applied this change of the file before the edits, unless this one has applied a version since.
+  return definition === replaced[0] && ![...replaced, present].includes(appliedDefinition);
 }
 
 function stateOf(held: Task | Template | undefined): string {
