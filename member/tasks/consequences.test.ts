@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { outlinedTask } from './outline-task.ts';
-import { consequenceFinder, mayHaveConsequences } from '../health/routes/consequences.ts';
+import { consequenceFinder, mayHaveConsequences, mayRaiseElsewhere } from '../health/routes/consequences.ts';
 
 const byHost = `.id('cpu:{{ index .Tags "host" }}')`;
 const task = (id, alert = `${byHost}.topic('t')`, from = ".measurement('cpu').groupBy('host')") =>
@@ -104,6 +104,29 @@ it.for([
 ])('how certainly %s leaves an alert behind', ([, [from, to], kind]) => {
   const judge = judgeEdit(before, { ...before, script: script.replace(from, to) });
   expect(judge?.(alert)?.kind).toBe(kind);
+});
+
+it.for([
+  ['a tag whose value only happens to be in the ID', `'slash/{{ .Tags.host }}'`, "'host'", 'slash/web1', 'maybe-left'],
+  ['a tag of its group', `'{{ .Group }}'`, "'host', 'path'", 'host=web1,path=/', 'left'],
+  ['one of all its tags', `'{{ .Group }}'`, '*', 'host=web1,path=/', 'left'],
+])('how certainly a filter on %s leaves an alert behind', ([, id, groups, alertId, kind]) => {
+  const old = {
+    ...before,
+    script: `stream|from().groupBy(${groups})|alert().id(${id}).crit(lambda: TRUE).topic('web')`,
+  };
+  const judge = judgeEdit(old, { ...old, script: old.script.replace(...where(`"path" != '/'`)) });
+
+  expect(judge({ ...alert, id: alertId, tags: { host: 'web1', path: '/' } }).kind).toBe(kind);
+});
+
+it.for([
+  [".topic('web')", false],
+  [".topic('night')", true],
+  [".topic('web').slack()", true],
+])('a rule with %s may raise the ID of a cleared alert elsewhere: %s', ([outlet, expected]) => {
+  const { outline } = outlinedTask({ ...before, script: script.replace(".topic('web')", outlet) });
+  expect(mayRaiseElsewhere(outline, alert)).toBe(expected);
 });
 
 it('swapping a handler in the script leaves its alert behind, and adding one does not', () => {

@@ -57,7 +57,7 @@ function consequenceOfTasks(alert: OpenAlert, turnover: Turnover): Consequence |
   const found = findEnders(alert, turnover);
   if (found === undefined) return null;
 
-  const { raiser, enders } = found;
+  const { raiser, raisingIds, enders } = found;
   const by = raiser.id;
   const next = turnover.running.find(({ id }) => id === by);
   const isOfScript = taskOfTopic(alert.topic) !== undefined;
@@ -71,14 +71,15 @@ function consequenceOfTasks(alert: OpenAlert, turnover: Turnover): Consequence |
   const lost = next !== undefined && isOfScript ? lostScriptReceiver(raiser, next) : undefined;
   if (lost !== undefined) return { kind: 'receiver-lost', by, why: `the script no longer sends to ${lost}` };
 
-  const tags = namingTags(alert);
+  const tags = lastingTags(alert, raisingIds);
   if (enders.some((ender) => stillWatches(raiser, ender, tags))) return null;
 
   // If the old filters reject these tags too, the script has changed them on the way, and they prove nothing.
   const isRejected = (task: OutlinedTask): boolean => task.selection()?.mayAlertOn(tags) === false;
+  const subject = alertSubject({ id: alert.id, tags });
   return enders.every(isRejected) && !isRejected(raiser)
-    ? { kind: 'left', by, why: `the rule no longer watches ${alertSubject(alert)}` }
-    : { kind: 'maybe-left', by, why: `the rule may no longer watch ${alertSubject(alert)}` };
+    ? { kind: 'left', by, why: `the rule no longer watches ${subject}` }
+    : { kind: 'maybe-left', by, why: `the rule may no longer watch ${subject}` };
 }
 
 /** Whether the points with these tags that `before` has got certainly reach `after`. An unknown script counts as unchanged. */
@@ -91,13 +92,23 @@ function stillWatches(before: OutlinedTask, after: OutlinedTask, tags: Readonly<
 }
 
 /** What tells an alert from the others of its rule: its tag values, or else its ID. */
-export function alertSubject(alert: Pick<OpenAlert, 'id' | 'tags'>): string {
-  return Object.values(namingTags(alert)).join(' ') || alert.id;
+export function alertSubject({ id, tags = {} }: Pick<OpenAlert, 'id' | 'tags'>): string {
+  const named = Object.values(tags).filter((value) => value !== '' && id.includes(value));
+  return named.join(' ') || id;
 }
 
-/** The tags whose values are in the alert's ID. An alert may have other tags too, which can change with each event. */
-function namingTags({ id, tags = {} }: Pick<OpenAlert, 'id' | 'tags'>): Record<string, string> {
-  return Object.fromEntries(Object.entries(tags).filter(([, value]) => value !== '' && id.includes(value)));
+/**
+ * The tags that the alert's ID is made of, so that all its points have them. Its other tags can change with each event,
+ * even if their values happen to be in the ID, as `/` and `1` often are.
+ */
+function lastingTags({ id, tags = {} }: OpenAlert, templates: readonly IdTemplate[]): Record<string, string> {
+  const isLasting = ([name, value]: readonly [string, string]): boolean => {
+    // `.Group` may have tags that the script doesn't name.
+    const names = ({ kind, text }: IdPart): boolean =>
+      kind === 'tag' ? text === name : kind === 'other' && id.includes(`${name}=${value}`);
+    return templates.length > 0 && templates.every((template) => template.some(names));
+  };
+  return Object.fromEntries(Object.entries(tags).filter(isLasting));
 }
 
 /** How an alert node makes its IDs: from fixed texts, tags and other parts. */
@@ -186,6 +197,13 @@ export const clearReasons = {
   rolledBack: (task: string) => `a change of the rule ${task} was rolled back`,
 };
 
+interface Enders<Task> {
+  readonly raiser: Task;
+  /** The templates that may have made the alert's ID. */
+  readonly raisingIds: readonly IdTemplate[];
+  readonly enders: readonly Task[];
+}
+
 /**
  * The gone task that has raised this alert, and the running ones that make its ID in its topic. Undefined if no gone task
  * has raised it. A renamed task takes over the alerts whose IDs it makes in the same way.
@@ -193,7 +211,7 @@ export const clearReasons = {
 function findEnders<Task extends Outlined>(
   alert: OpenAlert,
   turnover: Pick<Turnover, 'feeds'> & { readonly gone: readonly Task[]; readonly running: readonly Task[] },
-): { readonly raiser: Task; readonly enders: readonly Task[] } | undefined {
+): Enders<Task> | undefined {
   const { gone, running, feeds = () => false } = turnover;
   const idsInTopic = idTemplateFinder(alert.topic, gone);
   const fits = (id: IdTemplate): boolean => fitsPieces(alert.id, knownPieces(id, alert));
@@ -225,20 +243,21 @@ function findEnders<Task extends Outlined>(
   // An alert that a handler has forwarded ends when the one in the rule's own topic does.
   const ownTopics = raisers.flatMap(({ outline }) => topicsIn(outline));
   const isForwarded = oldIds.length === 0 && ownTopics.length > 0 && taskOfTopic(alert.topic) === undefined;
-  if (enders.length > 0 || !isForwarded) return { raiser, enders };
+  if (enders.length > 0 || !isForwarded) return { raiser, raisingIds, enders };
 
   // If the rule has moved to a topic that feeds this one too, a clear here would end the alert in its new topic.
   const nodesIn = (tasks: readonly Outlined[]) => tasks.flatMap(({ outline }) => alertsIn(outline));
-  const forwardedIds = new Set(nodesIn(raisers).flatMap(({ id }) => (fits(id) ? JSON.stringify(id) : [])));
+  const ownIds = nodesIn(raisers).flatMap(({ id }) => (fits(id) ? [id] : []));
+  const forwardedIds = new Set(ownIds.map((id) => JSON.stringify(id)));
   const feeders = running.filter((task) =>
     nodesIn([task]).some(({ id, topic }) => forwardedIds.has(JSON.stringify(id)) && feeds(topic, alert.topic)),
   );
-  if (feeders.length > 0) return { raiser, enders: feeders };
+  if (feeders.length > 0) return { raiser, raisingIds: ownIds, enders: feeders };
 
   const inOwnTopics = ownTopics.flatMap((topic) => findEnders({ ...alert, topic }, { gone, running }) ?? []);
   if (inOwnTopics.length === 0) return undefined;
   const isLeft = inOwnTopics.some((found) => found.enders.length === 0);
-  return { raiser, enders: isLeft ? [] : inOwnTopics.flatMap((found) => found.enders) };
+  return { raiser, raisingIds: ownIds, enders: isLeft ? [] : inOwnTopics.flatMap((found) => found.enders) };
 }
 
 /** Whether the task's script makes such IDs in the alert's topic. An original doesn't say which task has raised an alert. */
@@ -246,11 +265,10 @@ export function mayHaveRaised(task: Outlined, alert: OpenAlert): boolean {
   return findEnders(alert, { gone: [task], running: [] }) !== undefined;
 }
 
-/** Whether a script may make this alert's ID, in whatever topic. */
-export function mayRaise(outline: Outline, alert: OpenAlert): boolean {
-  return (
-    outline.known === 'nothing' || alertsIn(outline).some(({ id }) => fitsPieces(alert.id, knownPieces(id, alert)))
-  );
+/** Whether a script may make this alert's ID in another topic, or for handlers of its own. */
+export function mayRaiseElsewhere(outline: Outline, alert: OpenAlert): boolean {
+  const elsewhere = alertsIn(outline).filter(({ topic, handlers }) => topic !== alert.topic || handlers.length > 0);
+  return outline.known === 'nothing' || elsewhere.some(({ id }) => fitsPieces(alert.id, knownPieces(id, alert)));
 }
 
 /** Returns a function that lists the ID templates with which a task raises alerts in this topic. */
