@@ -100,6 +100,27 @@ describe('standalone handlers', () => {
     expect(held(a)).toBe('');
   });
 
+  test("D24: a file's new handler needs only half of the members, and its change all owners", () => {
+    const world = new CoreWorld();
+    const { a, b, c } = three(world);
+    const owners = [a.id, b.id, c.id];
+    const load = (wanted: HandlerChange) =>
+      world.ask(a, { kind: 'change-handler', change: { ...wanted, isFromFile: true }, owners }).ok;
+
+    world.crash(c);
+    world.runFor(50);
+    expect([load(create('x')), load(replace('x', 'post'))]).toEqual([true, false]);
+    expect([a, b].map(held)).toEqual(['x=log', 'x=log']);
+
+    world.crash(b);
+    world.runFor(50);
+    expect(load(create('y'))).toBe(false);
+
+    for (const name of ['b', 'c']) world.start(name);
+    world.runFor(1_000);
+    expect([a, b, c].map(held)).toEqual(['x=log', 'x=log', 'x=log']);
+  });
+
   test('D24: members that do not own the topic need not answer, and get the change later', () => {
     const world = new CoreWorld();
     const { a, b, c } = three(world);
