@@ -140,6 +140,54 @@ describe.for(['freeze', 'restart'])("a deadman that gets a silent host's last po
   });
 });
 
+describe.for(['freeze', 'restart'])('a rule that counts silent reports, as host_silent does, after a %s', (how) => {
+  const silences = `|stats(2s).align()|difference('emitted').as('emitted')|stateCount(lambda: "emitted" == 0 AND isPresent("h"))`;
+  const script = `${from}${silences}|alert().crit(lambda: "state_count" >= 14).critReset(lambda: "emitted" > 0)${byHost}`;
+
+  /** Returns what is told 32 s after a host's last point, 60 s after the member's return, and once the host is back. */
+  async function returning(after, movesTo = [0, 1, 2]) {
+    const bench = await TaskBench.open(3, { t: script });
+    const { cluster } = bench;
+    bench.isTelegraf = true;
+    await bench.feed(69 - (cluster.wallSeconds % 20), { a: 1, b: 1 });
+
+    const backlog = Array.from({ length: after }, (_, second) => `m,h=a v=1 ${cluster.wallSeconds + second}`);
+    if (how === 'freeze') silence(cluster, [woken]);
+    else cluster.stop(woken);
+    await bench.feed(after, { a: 1, b: 1 }, [0, 1]);
+
+    const told = [];
+    for (let second = after; second < 108; second++) {
+      if (second === 48 && how === 'freeze') cluster.process(woken).thaw();
+      if (second === 48 && how === 'restart') await cluster.start(woken);
+      if (second === 53) cluster.writeAsTelegraf(backlog.join('\n'), [woken]);
+      if (second === after + 32) told.push(bench.told());
+      await bench.feed(1, { b: 1 }, second < 48 ? [0, 1] : [0, 1, 2]);
+    }
+    told.push(bench.told());
+
+    for (let second = 0; second < 20; second++) {
+      cluster.writeAsTelegraf(`m,h=a v=1 ${cluster.wallSeconds}`, movesTo);
+      await bench.feed(1, { b: 1 });
+    }
+    return [...told, bench.told()];
+  }
+
+  const truth = [['a=CRITICAL'], ['a=CRITICAL'], ['a=CRITICAL', 'a=OK']];
+
+  test("ends no alert with a silent host's last points", async () => {
+    expect(await returning(5)).toEqual(truth);
+  });
+
+  test('holds back no page because it has begun to count later', async () => {
+    expect(await returning(30)).toEqual(truth);
+  });
+
+  test('still ends the alert if the host returns only to that member', async () => {
+    expect(await returning(5, [woken])).toEqual(truth);
+  });
+});
+
 describe.for([5, 45])("a deadman that returns %i s after the others' restart, and gets old points", (wait) => {
   async function returning(movesTo) {
     const bench = await TaskBench.open(3, { t: `${from}|deadman(0.0, 20s)${byHost}` });

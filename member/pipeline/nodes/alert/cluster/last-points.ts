@@ -10,14 +10,16 @@ import type { AlertState } from '../state/alert-state.ts';
 
 /** After a start, writers empty their buffers within this time. */
 const backlogMs = 120_000;
+/** The date of points from before a restart. The others have had them too, however they were dated. */
+const longAgoSeconds = 1;
 
 export function lastPointsOf(scope: AlertScope, { group, data }: AlertState): LastPoints {
   const stats = statsOf(scope);
   if (stats === undefined) return {};
 
   const seconds = stats.lastPointSeconds(group.number);
-  if (seconds === 0) return {};
-  if (data.isSilent) return { silentSince: seconds };
+  if (data.isSilent) return seconds === 0 ? {} : { silentSince: seconds };
+  if (seconds === 0) return stats.hasSavedPoints(group.number) ? { backlogUntil: longAgoSeconds } : {};
 
   // A report counts what has come in the interval before it, and stands for the one after it.
   const spanMs = 2 * stats.intervalMs;
