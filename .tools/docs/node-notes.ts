@@ -129,7 +129,8 @@ stream
   },
   httpPost: {
     args: ['url'],
-    notes: 'To shape the body, give its endpoint a [`row-template`](messages.md#row-templates).',
+    notes:
+      'In a cluster, each member that runs the task posts its own copy. To shape the body, give its endpoint a [`row-template`](messages.md#row-templates).',
   },
   influxDBOut: {
     notes: `Points keep their times, fields and tags. After an aggregate or a query, only the tags that you grouped by are left, so use \`.groupBy(*)\` to keep all. [Downsampling](../guides/recipes.md#downsample-like-a-continuous-query) has a whole script.
