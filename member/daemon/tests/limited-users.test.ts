@@ -39,7 +39,7 @@ test('a limited login sees what is firing and failing, but no key from a script,
   const vars = { url: { type: 'string', value: url } };
   await post('tasks', { id: 'k', 'template-id': 'p', vars, dbrps: [{ db: 'd', rp: 'r' }], status: 'enabled' });
   await call('root', 'PATCH', 'tasks/k', { vars: { url: { type: 'string', value: `${url}/2` } } });
-  expect(await read('read', 'cluster/task-versions/k')).toMatch(/"number": 2.*"user": "root".*"number": 1/s);
+  expect(await read('read', 'cluster/task-versions/k')).toMatch(/"number": 2.*"user": "".*"number": 1/s);
   await post('write?db=d&rp=r', 'm,error=disk v=1');
 
   for (const path of [

@@ -51,6 +51,9 @@ function shownMember(
     case 'reason':
       if (kind === 'handler-set-aside') return hiddenText;
       return kind === 'health-warning' || kind === 'health-restored' ? withoutCause(value) : withoutSecrets(value);
+    // Only `KapacitorAPI` shows who has saved a version.
+    case 'user':
+      return script === undefined ? withoutSecrets(value) : '';
     // These are names from the script.
     case 'never-found':
       return undefined;
