@@ -192,3 +192,20 @@ describe.for([
     expect(told()).toBe('COC');
   });
 });
+
+test.for([1, 3])('on %i members, a copy that has its own ID and is still warming up holds no OK', async (count) => {
+  const { site, send, members } = await openEngine(count, count > 1);
+  const script = `stream|from().measurement('job').groupBy('host')|window().period(1m).every(2s).align().fillPeriod()|last('v').as('v')
+|alert().id('{{ .TaskName }}/{{ index .Tags "host" }}').crit(lambda: "v" > 50).stateChangesOnly().post('${pager.options.url}')`;
+  const start = async (id) => {
+    for (const member of members) await send(createTask({ ...taskOf(first, { route: 'direct' }), id, script }), member);
+  };
+
+  await start('jobs');
+  site.fail('a');
+  await site.pass(80_000);
+  await start('builds');
+  site.recover('a');
+  await site.pass(15_000);
+  expect(site.pages.map(({ event }) => `${event.id} ${event.level}`)).toEqual(['jobs/a CRITICAL', 'jobs/a OK']);
+});

@@ -86,6 +86,8 @@ export interface AttachedAlert extends NodeTopics {
   isCritical(): boolean;
   /** The groups for which it has last published WARNING or CRITICAL. */
   openGroups(): readonly OpenGroup[];
+  /** Whether it would call that group's alert the same, which it doesn't if its ID has the task's name. */
+  hasIdOf(other: OpenGroup): boolean;
   opinion(question: Question): Opinion;
   /** When the node can no longer end this group's alert, unless more data arrives. */
   absentMs(group: string): Millis;
@@ -113,8 +115,11 @@ export interface AttachedAlert extends NodeTopics {
 
 export interface OpenGroup {
   readonly event: string;
+  readonly name: string;
   readonly group: string;
   readonly tags: Readonly<Record<string, string>>;
+  /** The ID that these tags give. It differs from `event` if the ID also has a tag that is not the group's. */
+  readonly groupEvent: string;
   /** When the group counts as absent, unless more data arrives. */
   readonly untilMs: Millis;
 }

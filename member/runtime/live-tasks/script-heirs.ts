@@ -31,7 +31,8 @@ export class ScriptHeirs {
     for (const alert of nodes) {
       const { ruleHash } = alert;
       const open = this.#left.get(ruleHash) ?? this.#running.get(ruleHash)?.openGroups() ?? [];
-      for (const one of open) this.#inherited.set(one.event, [...this.of(one.event), { ...one, task, alert }]);
+      for (const one of open)
+        if (alert.hasIdOf(one)) this.#inherited.set(one.event, [...this.of(one.event), { ...one, task, alert }]);
     }
 
     for (const alert of nodes) {
@@ -80,4 +81,11 @@ export class ScriptHeirs {
 }
 
 /** Without the stopped node, which holds all its task's state. */
-const asOpenGroup = ({ event, group, tags, untilMs }: OpenGroup): OpenGroup => ({ event, group, tags, untilMs });
+const asOpenGroup = ({ event, name, group, tags, groupEvent, untilMs }: OpenGroup): OpenGroup => ({
+  event,
+  name,
+  group,
+  tags,
+  groupEvent,
+  untilMs,
+});

@@ -5,15 +5,18 @@ import type { AttachedAlert } from '../../../ports/attached-run.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';
 import { critical } from '../definition/levels.ts';
 import type { AlertEvents } from '../events/alert-events.ts';
+import type { EventRenderer } from '../events/event-renderer.ts';
 import type { AlertGroups } from '../groups/alert-groups.ts';
 import { opinionOf } from './opinion.ts';
 
 interface AttachedParts extends Pick<AttachedAlert, 'globals' | 'tagNames'> {
   readonly groups: AlertGroups;
   readonly events: AlertEvents;
+  readonly renderer: EventRenderer;
 }
 
-export function attachmentOf(scope: AlertScope, { groups, events, globals, tagNames }: AttachedParts): AttachedAlert {
+export function attachmentOf(scope: AlertScope, parts: AttachedParts): AttachedAlert {
+  const { groups, events, renderer, globals, tagNames } = parts;
   const { context, topics } = scope;
   const { states } = groups;
 
@@ -28,12 +31,11 @@ export function attachmentOf(scope: AlertScope, { groups, events, globals, tagNa
     openGroups: () =>
       [...states.values()]
         .filter(({ published }) => published.sent > levelRank('INFO'))
-        .map(({ identity, group, data }) => ({
-          event: identity.id,
-          group: group.id,
-          tags: group.tags.toRecord(),
-          untilMs: data.absentMs,
-        })),
+        .map(({ identity, group, data }) => {
+          const subject = { name: identity.name, group: group.id, tags: group.tags.toRecord() };
+          return { ...subject, event: identity.id, groupEvent: renderer.supposedId(subject), untilMs: data.absentMs };
+        }),
+    hasIdOf: (other) => renderer.supposedId(other) === other.groupEvent,
     opinion: (question) => opinionOf(scope, groups, question),
     absentMs: (group) => groups.find(group)?.data.absentMs ?? never,
     reportingGroups: (nowMs) => groups.reporting(nowMs),

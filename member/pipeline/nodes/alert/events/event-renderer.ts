@@ -35,6 +35,11 @@ export class EventRenderer {
     return this.#templates.renderId({ name, group: group.id, tags }, this.#scope.report);
   }
 
+  /** The same for an event that isn't made, so a failure is no error of the task. */
+  supposedId(subject: EventSubject): string {
+    return this.#templates.renderId(subject, () => undefined);
+  }
+
   /** The same for a point. Most IDs only join some tags, which needs neither a record of them nor a template. */
   idAt(group: Group, rows: Rows, row: number): string {
     const { name, tagTable, tagIds } = rows;
