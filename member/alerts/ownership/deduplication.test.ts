@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { verdictOn } from './deduplication.ts';
 
+const minuteNs = 60_000_000_000n;
 const levels = ['OK', 'WARNING', 'CRITICAL'];
 const kinds = {
   point: ['point'],
@@ -17,6 +18,9 @@ const either = ({ head, overtaker }, fits) => [head, overtaker].some((one) => on
 const conditions = {
   'it has waited longer than `keep-recovered`': (c) => c.isExpired,
   'a twin was sent': (c) => c.isTwinSent,
+  'its node has `noRecoveries()`': (c) => !c.recoverable,
+  'neither the head nor the overtaker is a minute or more after it': (c) =>
+    !either(c, (one) => one.placeNs >= c.placeNs + minuteNs),
   'the head or the overtaker is after it, with another level': (c) =>
     either(c, (one) => one.placeNs > c.placeNs && one.level !== c.level),
   'the head or the overtaker is in its place, with a higher level': (c) =>
@@ -66,7 +70,8 @@ test('the verdict is that of the first row that fits, and each row decides some 
     level: levels,
     placeNs: [3n],
     afterNs: [1n],
-    head: placed([1n, 2n, 3n, 4n]),
+    recoverable: [false, true],
+    head: placed([1n, 2n, 3n, 4n, 3n + minuteNs]),
     overtaker: placed([3n, 4n]),
     ...Object.fromEntries(flags.map((flag) => [flag, [false, true]])),
   };

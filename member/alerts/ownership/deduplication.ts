@@ -17,7 +17,10 @@ import type { Publication } from '../model/publication.ts';
  */
 export type EventVerdict = 'send' | 'late' | 'no-change';
 export type Placed = Pick<Publication, 'level' | 'placeNs'>;
-type Event = Placed & Pick<Publication, 'kind' | 'afterNs' | 'isStateOnly'>;
+type Event = Placed & Pick<Publication, 'kind' | 'afterNs' | 'isStateOnly' | 'recoverable'>;
+
+/** Writers with their own timers mix up the points of this span. */
+const mixedNs = 60_000_000_000n;
 
 export interface Facts {
   /** It has waited so long that a recovery after it may have expired. */
@@ -41,6 +44,9 @@ export function verdictOn(event: Event, head: Placed | null, facts: Facts): Even
   const heard = [head, overtaker].filter((one) => one !== null);
   const later = heard.filter((one) => one.placeNs > placeNs);
   if (facts.isExpired || (kind === 'point' && isTwinSent)) return 'late';
+
+  // Without recoveries, each point is news of its own, and the receiver keeps no level that it could make wrong.
+  if (kind === 'point' && !event.recoverable && later.every((one) => one.placeNs - placeNs < mixedNs)) return 'send';
 
   // A summary speaks of other events than a later one does, so it is only left out if it would be a false recovery.
   if (kind === 'summary') return level === 'OK' && later.some((one) => one.level !== 'OK') ? 'late' : 'send';

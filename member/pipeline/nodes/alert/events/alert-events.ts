@@ -1,7 +1,8 @@
 /** Makes an accepted evaluation the group's level, and publishes its event or holds it back. */
 import { levelRank } from '../../../../alerts/model/level.ts';
-import type { InhibitingAlert, Level, Publication } from '../../../../alerts/model/publication.ts';
+import type { InhibitingAlert, Level, NodeKind, Publication } from '../../../../alerts/model/publication.ts';
 import type { HeldJudgement } from '../../../ports/attached-run.ts';
+import { headOf } from '../cluster/heads.ts';
 import type { AlertScope } from '../definition/alert-scope.ts';
 import { allTopicsOf, nodeIn } from '../definition/node-topics.ts';
 import { formerNumbers } from '../groups/other-nodes.ts';
@@ -9,7 +10,7 @@ import type { AlertState } from '../state/alert-state.ts';
 import type { Evaluation } from '../state/evaluation.ts';
 import type { EventMark } from './event-marks.ts';
 import { findReasons, isMeantFor, isNoNews, kindOf } from './event-reasons.ts';
-import type { EventRenderer } from './event-renderer.ts';
+import type { EventOrder, EventRenderer } from './event-renderer.ts';
 
 const levelStats = {
   OK: 'oks_triggered',
@@ -55,10 +56,10 @@ export class AlertEvents {
     // An event that is due counts even if it is held back. Any other counts only once it is published.
     if (reasons.isDue) state.trigger(evaluation.eventNs, placeNs);
 
+    const formerId = state.identity.id;
     const named = this.#renderer.name(state, evaluation);
     const kind = kindOf(state, evaluation, reasons, traits);
-    const { sentNs } = state.published;
-    const order = { placeNs, kind, afterNs: kind === 'repeat' && sentNs > 0n ? sentNs : 0n };
+    const order = this.#orderOf(state, kind, placeNs, formerId);
 
     const inhibitor = context.environment.alerts.inhibitors.find(traits.category, named.subject.tags);
     if (inhibitor !== undefined || isNoNews(state, traits)) {
@@ -72,6 +73,24 @@ export class AlertEvents {
     const receivingTopics = this.#allTopics.filter((topic) => isMeantFor(topic, reasons, topics));
     this.#publish(state, publication, receivingTopics);
     return reasons.isDue && !publication.isStateOnly ? markOf(publication) : undefined;
+  }
+
+  /**
+   * An ID may have a tag that changes with the fault, so that the OK has gone to another ID. A change back to the first
+   * one finds its own level as the head. It goes as a repeat, or the owners would drop it as no change.
+   */
+  #orderOf(state: AlertState, kind: NodeKind, placeNs: bigint, formerId: string): EventOrder {
+    const { sentNs } = state.published;
+    if (kind === 'change' && state.identity.id !== formerId && this.#hasHeadOnLevel(state))
+      return { placeNs, kind: 'repeat', afterNs: sentNs > 0n ? sentNs : placeNs - 1n };
+
+    return { placeNs, kind, afterNs: kind === 'repeat' && sentNs > 0n ? sentNs : 0n };
+  }
+
+  #hasHeadOnLevel(state: AlertState): boolean {
+    const { live } = this.#scope.context.environment;
+    const head = live && headOf({ ...this.#scope, live }, state);
+    return head !== undefined && levelRank(head.level) === state.level.current;
   }
 
   /** Makes this node the source of a level that the handlers already have. Nobody is told. */
