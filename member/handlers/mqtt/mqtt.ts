@@ -73,6 +73,9 @@ export const mqtt = alertService({
   prepare: (options, { zone }) =>
     withTemplates({ topic: options.topic }, zone, ({ topic }, event, brokers, { memberId }) => {
       if (topic === '') return err('missing MQTT topic');
+      // A broker would close the connection, which looks like an outage.
+      if (/[+#\0]/.test(topic))
+        return err(`the MQTT topic ${goQuote(topic)} has a +, a # or a NUL, which no broker takes`);
       const { 'broker-name': broker, qos, retained: isRetained } = options;
       const element = broker === '' ? usualBroker(brokers) : brokers.find(({ name }) => name === broker);
       if (element?.enabled !== true) return err(`unknown MQTT broker ${goQuote(broker || (element?.name ?? ''))}`);

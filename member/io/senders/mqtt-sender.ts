@@ -7,6 +7,9 @@ import { tlsSettings } from './read-tls.ts';
 const dialLimitMs = 30_000;
 const idleMs = 5 * 60_000;
 const takeoverMs = 60_000;
+/** No broker's limit is lower. */
+const smallBytes = 1_000;
+const mostHangUps = 3;
 const protocol311 = 4;
 const serverUnavailable = 3;
 
@@ -32,13 +35,17 @@ interface Broker {
   readonly accepted: Promise<DeliveryAnswer>;
   /** Rejects when the connection closes. */
   readonly lost: Promise<never>;
+  /** The messages that the broker has not acknowledged. */
+  readonly unanswered: Set<Message>;
 }
 
 type Server = MqttRequest['server'];
+type Message = MqttRequest['message'];
 
 /**
  * Chooses the client ID. The configured one comes first, because the broker's permissions may depend on it. A broker
  * that drops it twice within a minute has most likely given it to another member, so this member switches to its own.
+ * A drop after a large message doesn't count, because that message may be the cause.
  */
 class ClientIds {
   readonly #lastDropMs = new Map<string, number>();
@@ -65,20 +72,54 @@ function keyOf({ url, clientId }: Server): string {
   return `${url} ${clientId}`;
 }
 
+const messageKey = (url: string, { topic, payload }: Message): string => `${url} ${topic} ${payload.length}`;
+const isLarge = ({ payload }: Message): boolean => Buffer.byteLength(payload) > smallBytes;
+
+/** A broker refuses a message over its limit by closing the connection. Retries would hold up the alert's later levels. */
+class HangUps {
+  readonly #counts = new Map<string, number>();
+
+  /** Call this when the broker has hung up on a large message. Returns true if it seems to do so every time. */
+  isRefusal(url: string, message: Message): boolean {
+    const key = messageKey(url, message);
+    const count = (this.#counts.get(key) ?? 0) + 1;
+    if (count < mostHangUps) this.#counts.set(key, count);
+    else this.#counts.delete(key);
+    return count >= mostHangUps;
+  }
+
+  /** The broker has taken this message, so it was down before. */
+  forget(url: string, message: Message): void {
+    this.#counts.delete(messageKey(url, message));
+  }
+}
+
 export function createMqttSender(): PooledSender<MqttRequest> {
   const ids = new ClientIds();
+  const hangUps = new HangUps();
   const connections = new ConnectionPool<Server, Broker>(
     (server, gone) => open(server, ids, gone),
     ({ client }) => client.end(true),
   );
   return {
     send: ({ server, message }, limitMs) =>
-      connections.use(server, { limitMs, idleMs }, async ({ client, accepted, lost }) => {
+      connections.use(server, { limitMs, idleMs }, async ({ client, accepted, lost, unanswered }) => {
         const login = await Promise.race([accepted, lost]);
         if (login.refusal !== null) return login;
         const { topic, payload, isRetained } = message;
         const qos = message.qos === 0 ? 0 : message.qos === 1 ? 1 : 2;
-        await Promise.race([client.publishAsync(topic, payload, { qos, retain: isRetained }), lost]);
+        unanswered.add(message);
+        try {
+          await Promise.race([client.publishAsync(topic, payload, { qos, retain: isRetained }), lost]);
+        } catch (error) {
+          // Only the largest of the messages under way can be blamed.
+          const isLargest = [...unanswered].every((other) => other.payload.length <= payload.length);
+          if (!isLarge(message) || !isLargest || !hangUps.isRefusal(server.url, message)) throw error;
+          return { refusal: 'the broker hangs up on this message, which may be too large', isTooLarge: true };
+        }
+
+        unanswered.delete(message);
+        hangUps.forget(server.url, message);
         return login;
       }),
     close: () => connections.close(),
@@ -104,6 +145,7 @@ async function open(server: Server, ids: ClientIds, gone: () => void): Promise<B
   });
   let failure: Error | undefined;
   let wasAccepted = false;
+  const unanswered = new Set<Message>();
   const accepted = new Promise<DeliveryAnswer>((resolve, reject) => {
     client.once('connect', () => {
       wasAccepted = true;
@@ -121,7 +163,7 @@ async function open(server: Server, ids: ClientIds, gone: () => void): Promise<B
   const lost = new Promise<never>((_, reject) => {
     client.once('close', () => {
       if (!wasAccepted) ids.notAccepted(server);
-      else if (!client.disconnecting) ids.dropped(server);
+      else if (!client.disconnecting && ![...unanswered].some(isLarge)) ids.dropped(server);
       gone();
       reject(failure ?? new Error('the broker has closed the connection'));
     });
@@ -129,5 +171,5 @@ async function open(server: Server, ids: ClientIds, gone: () => void): Promise<B
   // If a message is being sent, `send` handles these rejections. Otherwise they can be ignored.
   accepted.catch(() => undefined);
   lost.catch(() => undefined);
-  return { client, accepted, lost };
+  return { client, accepted, lost, unanswered };
 }
