@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import {
   maskedText,
+  objectWithoutSecrets,
   scriptWithoutSecrets,
   textWithoutSecrets,
   valueWithoutSecrets,
@@ -185,4 +186,12 @@ test("keeps a topic's name that is also sent in a header, unless the header is a
   const script = (header: string) => `var env = 'prod'\n${post}.header('${header}', env).topic(env)`;
   expect(scriptWithoutSecrets(script('X-Session-Name'))).toBe(script('X-Session-Name'));
   expect(scriptWithoutSecrets(script('X-Api-Key'))).toBe(script('X-Api-Key').replace('prod', 'removed'));
+});
+
+test.for([
+  ['Zq8vK3mXw7Lp2RtY9bNc4HdF', 'removed'],
+  ['production-database-alerts', 'production-database-alerts'],
+])("the topic %s in a request's body becomes %s", ([topic, shown]) => {
+  const body = (name) => `{"topic": "${name}", "title": {{ .ID | json }}}`;
+  expect(objectWithoutSecrets({ topic, body: body(topic) })).toEqual({ topic, body: body(shown) });
 });

@@ -85,7 +85,14 @@ function commonSpans(text: string): readonly SecretSpan[] {
   const logins = [...text.matchAll(userFlag)].flatMap(({ 0: whole, 1: password = '', index }) =>
     judged('a password', password, index + whole.length - password.length, 'request', 'assignment'),
   );
-  return [...assignments(text), ...headerLines(text), ...paired, ...logins, ...urlParts(text)];
+  return [...assignments(text), ...headerLines(text), ...paired, ...logins, ...bodyTopics(text), ...urlParts(text)];
+}
+
+/** In the body of a request to ntfy, the topic is the key. Anywhere else, a topic's name opens nothing. */
+function bodyTopics(text: string): readonly SecretSpan[] {
+  return [...text.matchAll(/"topic": ?"(?=([\w-]+)")/g)].flatMap(({ 0: start, 1: value = '', index }) =>
+    judged('', value, index + start.length, 'definition', 'assignment'),
+  );
 }
 
 function judged(name: string, text: string, from: number, place: Place, named: SecretSpan['by']): SecretSpan[] {
