@@ -34,6 +34,15 @@ const entriesOf = async ({ cluster }: TaskBench, index = 0) =>
   (await historyPages(cluster, index)).flatMap((page) => page.entries).toReversed();
 
 describe.for([1, 3])('with %i members', (count) => {
+  test("counts a change once if a script's handlers both log and post it", async () => {
+    const script = `${alerting}.stateChangesOnly().log('/tmp/alerts.log').post('http://pager')`;
+    const bench = await TaskBench.open(count, { t: script }, { sharing: [0, 1, 2] });
+    await bench.feed(10, { a: 1 });
+    await bench.feed(5, { a: 9 });
+    await bench.feed(15, { a: 1 });
+    expect((await summaryOf(bench)).rules).toMatchObject([{ incidents: 1, pages: 1, sent: 2 }]);
+  });
+
   test('counts each incident once, however many handlers and topics it goes to', async () => {
     const bench = await TaskBench.open(count, { t: threshold });
     const { handlers, silences } = bench.cluster.member(0);

@@ -72,7 +72,7 @@ export function* figuresOf(tally: Tally, rowsAre: 'rules' | 'values'): Generator
     const own = new Row();
     for (const [id, last] of lastSteps) {
       const noted = tally.stepsUpTo(last);
-      const alert = { id, steps: inOrder(noted), acknowledgedMs: acknowledgedMs.get(id) ?? [] };
+      const alert = { id, steps: sentOnce(inOrder(noted), tally), acknowledgedMs: acknowledgedMs.get(id) ?? [] };
       count(alert, tally.choice.untilMs, rowsAre === 'rules' ? () => own : rowOfValue);
       stepCount += noted.length;
       if (stepCount < sliceSteps) continue;
@@ -156,6 +156,17 @@ function inOrder(steps: Step[]): readonly Step[] {
   }
 
   return changes;
+}
+
+/** A script's `.log()` has a topic of its own, but sends the same changes as its other handlers. */
+function sentOnce(steps: readonly Step[], { scriptLanes: { shared, own } }: Tally): readonly Step[] {
+  if (shared.size === 0 || own.size === 0) return steps;
+
+  const placeOf = ({ placeMs, placeRestNs }: Step): string => `${placeMs} ${placeRestNs}`;
+  const sent = new Set(steps.filter((step) => shared.has(step.lane) && has(step, traits.isSent)).map(placeOf));
+  return steps.map((step) =>
+    own.has(step.lane) && sent.has(placeOf(step)) ? { ...step, traits: step.traits & ~traits.isSent } : step,
+  );
 }
 
 function isSameChange(a: Step, b: Step): boolean {

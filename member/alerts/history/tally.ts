@@ -4,6 +4,7 @@
  *
  * A million changes must fit, so each is a few numbers in one array, and points to the previous one of its alert.
  */
+import { shownTopic, taskOfTopic } from '../../base/rules/script-topic.ts';
 import { numbersPerStep, traits, type StoredSteps } from './steps.ts';
 
 /** A task's alerts are one rule, whichever topics they go to. Those that a handler makes have only their topic. */
@@ -57,6 +58,8 @@ export class Tally {
   /** The tag values that steps refer to by position. `#valueNumbers` is the reverse. */
   readonly #values = [''];
   readonly #valueNumbers = new Map([['', 0]]);
+  /** The lanes of the handlers in a script: those that the members share, and those that each runs for itself. */
+  readonly scriptLanes = { shared: new Set<number>(), own: new Set<number>() };
   /** How many lanes have got a number. */
   #laneCount = 0;
   /** All steps, each as `stepLength` numbers. */
@@ -168,6 +171,8 @@ export class Tally {
     this.#laneCount++;
     const lane = member === '' ? this.#laneCount : -this.#laneCount;
     this.#lanes.set(member, (this.#lanes.get(member) ?? new Map<string, number>()).set(topic, lane));
+    if (taskOfTopic(shownTopic(topic)) !== undefined)
+      this.scriptLanes[topic.startsWith('script:') ? 'shared' : 'own'].add(lane);
     return lane;
   }
 }
