@@ -32,8 +32,12 @@ export const endEffect = 'The receivers get OK now, even if the problem still ex
 
 /** What keeping them open leads to. `handlers` are those that the change would otherwise delete. */
 export function keepEffect(handlers: readonly { readonly id: string }[]): string {
-  const stays =
-    handlers.length === 0 ? '' : ` The handler ${handlerNames(handlers)} stays, so that its receiver gets that OK.`;
+  const names = handlerNames(handlers);
+  const isOne = new Set(handlers.map(({ id }) => id)).size === 1;
+  const kept = isOne
+    ? ` The handler ${names} stays, so that its receiver gets that OK.`
+    : ` The handlers ${names} stay, so that their receivers get that OK.`;
+  const stays = handlers.length === 0 ? '' : kept;
   return `No OK is sent until you press Clear in Alerts.${stays}`;
 }
 
