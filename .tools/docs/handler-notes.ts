@@ -46,7 +46,7 @@ print(event["level"], series["tags"]["host"], fields)
 The program runs for recoveries too. Its output is logged only if it exits with an error, and it isn't run again on that member. It is killed after an hour. The handler doesn't wait for a job that the program leaves running.`,
   log: 'In a script, every member writes its own file.',
   mqtt:
-    "The payload is the alert's message, so write that as JSON if your subscribers expect it. The topic may be a template, and must have no `+` or `#`. A message of over 1 kB counts as refused once the broker has hung up on it three times. " +
+    "The payload is the alert's message, so write that as JSON if your subscribers expect it. The topic may be a template, and must have no `+` or `#`. If the broker hangs up three times on one message of over 1 kB, that message is sent shortened. " +
     "With `qos: 0`, a lost message counts as sent. So does one that the broker's permissions forbid, because MQTT 3.1.1 has no way to refuse it. A topic handler also takes `at-most-once`, `at-least-once` or `exactly-once`.\n\n" +
     "In a cluster, leave the service's `client-id` empty, because a broker allows one connection for each ID. " +
     'Members that disconnect each other twice in a minute make their IDs unique.',

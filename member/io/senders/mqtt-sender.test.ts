@@ -69,3 +69,13 @@ test('a small message is never refused for a hang-up', async () => {
   );
   for (let i = 0; i < 5; i++) expect(await send('p')).toBe('failed');
 });
+
+test('hang-ups on several large messages at once refuse none of them, and count as a takeover', async () => {
+  const { ids, send } = await openBroker(
+    () => true,
+    () => true,
+  );
+  for (let round = 0; round < 4; round++)
+    expect(await Promise.all(['a', 'b', 'c'].map((sign) => send(sign.repeat(2_000))))).toEqual(Array(3).fill('failed'));
+  expect(ids.at(-1)).toBe('shared-1');
+});

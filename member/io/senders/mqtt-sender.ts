@@ -1,5 +1,6 @@
 /** Sends messages to MQTT brokers. The library is loaded when the first message is sent. */
 import type { MqttClient, MqttProtocol } from 'mqtt';
+import { textHash } from '../../base/values/murmur3.ts';
 import type { DeliveryAnswer, MqttRequest } from '../../handlers/ports.ts';
 import { ConnectionPool, type PooledSender } from './connection-pool.ts';
 import { tlsSettings } from './read-tls.ts';
@@ -45,7 +46,7 @@ type Message = MqttRequest['message'];
 /**
  * Chooses the client ID. The configured one comes first, because the broker's permissions may depend on it. A broker
  * that drops it twice within a minute has most likely given it to another member, so this member switches to its own.
- * A drop after a large message doesn't count, because that message may be the cause.
+ * A drop after a single large message doesn't count, because that message may be the cause.
  */
 class ClientIds {
   readonly #lastDropMs = new Map<string, number>();
@@ -72,14 +73,18 @@ function keyOf({ url, clientId }: Server): string {
   return `${url} ${clientId}`;
 }
 
-const messageKey = (url: string, { topic, payload }: Message): string => `${url} ${topic} ${payload.length}`;
-const isLarge = ({ payload }: Message): boolean => Buffer.byteLength(payload) > smallBytes;
+const messageKey = (url: string, { topic, payload }: Message): string => `${url} ${topic} ${textHash(payload)}`;
+
+/** Whether the size of a message may have made the broker hang up. With several under way, any cause is as likely. */
+function isOneLarge(unanswered: ReadonlySet<Message>): boolean {
+  return unanswered.size === 1 && [...unanswered].every(({ payload }) => Buffer.byteLength(payload) > smallBytes);
+}
 
 /** A broker refuses a message over its limit by closing the connection. Retries would hold up the alert's later levels. */
 class HangUps {
   readonly #counts = new Map<string, number>();
 
-  /** Call this when the broker has hung up on a large message. Returns true if it seems to do so every time. */
+  /** Call this when the broker has hung up on this message alone. Returns true if it seems to do so every time. */
   isRefusal(url: string, message: Message): boolean {
     const key = messageKey(url, message);
     const count = (this.#counts.get(key) ?? 0) + 1;
@@ -112,9 +117,7 @@ export function createMqttSender(): PooledSender<MqttRequest> {
         try {
           await Promise.race([client.publishAsync(topic, payload, { qos, retain: isRetained }), lost]);
         } catch (error) {
-          // Only the largest of the messages under way can be blamed.
-          const isLargest = [...unanswered].every((other) => other.payload.length <= payload.length);
-          if (!isLarge(message) || !isLargest || !hangUps.isRefusal(server.url, message)) throw error;
+          if (!isOneLarge(unanswered) || !hangUps.isRefusal(server.url, message)) throw error;
           return { refusal: 'the broker hangs up on this message, which may be too large', isTooLarge: true };
         }
 
@@ -163,7 +166,7 @@ async function open(server: Server, ids: ClientIds, gone: () => void): Promise<B
   const lost = new Promise<never>((_, reject) => {
     client.once('close', () => {
       if (!wasAccepted) ids.notAccepted(server);
-      else if (!client.disconnecting && ![...unanswered].some(isLarge)) ids.dropped(server);
+      else if (!client.disconnecting && !isOneLarge(unanswered)) ids.dropped(server);
       gone();
       reject(failure ?? new Error('the broker has closed the connection'));
     });
