@@ -22,8 +22,8 @@ export const eventBugs: readonly PlantedBug[] = [
   {
     name: 'a published event has the place of its data, even if it must follow the head (rule D33)',
     file: events,
-    right: 'const order = { placeNs, kind,',
-    wrong: 'const order = { placeNs: evaluation.eventNs, kind,',
+    right: 'this.#orderOf(state, kind, placeNs,',
+    wrong: 'this.#orderOf(state, kind, evaluation.eventNs,',
     seed: 2,
   },
   {
