@@ -308,3 +308,34 @@ describe('a member that has missed runs of a batch rule', () => {
     expect(bench.toldAt()).toEqual(['a=CRITICAL@50', 'a=OK@60']);
   });
 });
+
+describe.for([
+  ['a deadman', '|deadman(0.0, 10s)'],
+  [
+    'a count of silent reports',
+    `|stats(1s).align()|difference('emitted').as('emitted')|stateCount(lambda: "emitted" == 0 AND isPresent("h"))|alert().crit(lambda: "state_count" >= 14).critReset(lambda: "emitted" > 0)`,
+  ],
+])("%s whose alert is cleared while a woken member still counts the host's last points", ([, rule]) => {
+  test('stays cleared, and watches the host again once it returns', async () => {
+    const bench = await TaskBench.open(3, { t: `${from}${rule}${byHost}` });
+    const { cluster } = bench;
+    bench.isTelegraf = true;
+    await bench.feed(61 - (cluster.wallSeconds % 20), { a: 1, b: 1 });
+
+    const backlog = Array.from({ length: 3 }, (_, second) => `m,h=a v=1 ${cluster.wallSeconds + second}`);
+    silence(cluster, [woken]);
+    await bench.feed(3, { a: 1, b: 1 }, [0, 1]);
+    await bench.feed(32, { b: 1 }, [0, 1]);
+    cluster.process(woken).thaw();
+    cluster.writeAsTelegraf(backlog.join('\n'), [woken]);
+    await bench.feed(7, { b: 1 });
+
+    cluster.world.track(cluster.member(0).topics.clear('alerts', 'a'), () => undefined);
+    await bench.feed(60, { b: 1 });
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK']);
+
+    await bench.feed(25, { a: 1, b: 1 });
+    await bench.feed(35, { b: 1 });
+    expect(bench.told()).toEqual(['a=CRITICAL', 'a=OK', 'a=CRITICAL']);
+  });
+});
