@@ -71,6 +71,8 @@ test('own lines are checked while typing, tried without sending, and then reach 
   await page.getByRole('checkbox', { name: 'kapacitor-2' }).uncheck();
   await page.getByRole('button', { name: 'Send 4 lines' }).click();
   await expect(page.getByRole('status', { name: 'Outcome' })).toHaveText('4 lines sent to 2 members.');
+  // Later tests share this window, which remembers the choice.
+  await page.getByRole('checkbox', { name: 'kapacitor-2' }).check();
   // Both members saw the same event, so it is delivered once.
   await lab.goTo('Alerts');
   await expect(await lab.alerts.choose('CRITICAL', 'cpu_high:web-77')).toContainText('delivered once');
